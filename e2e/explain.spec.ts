@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { THIS_SCREEN } from '../src/scenario/library/lessons/this-screen.ts';
-import { packed } from '../src/scenario/testing.ts';
+import { linkWithPayload } from '../src/scenario/testing.ts';
 import { expect, frameOf, freshTest, momentOf, open, openAt, pause, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
 import { expectStop, goButton } from './lessons.ts';
@@ -97,7 +97,7 @@ test('an author’s stop shows the chart only while it points at it', async ({ p
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(
     page,
-    `${await packed(JSON.stringify({ fp: '', doc: { v: 1, id: 'mine', beats } }))}?look=lesson`,
+    `${await linkWithPayload(JSON.stringify({ fp: '', doc: { v: 1, id: 'mine', beats } }))}?look=lesson`,
   );
   await expect(page.locator('[data-chart] [data-pointed]')).toBeInViewport();
   await goButton(page).click();

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import type { HuntReport } from '../src/cli/hunt/report.ts';
-import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../src/model/sometimes.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { expect, expectWorkersAtRest, freshTest, open, openMenu, openTool, seek, test } from './helpers.ts';
@@ -141,16 +141,16 @@ freshTest(
         .getByRole('region', { name: 'Not reached' })
         .getByRole('listitem')
         .allTextContents();
-      const reached = SOMETIMES_IDS.length - missed.length;
+      const reached = COVERAGE_POINT_IDS.length - missed.length;
       await expect(marks).toContainText(
-        `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached`,
+        `${judged} of ${count} runs judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached`,
       );
       await expect(marks.locator('[data-reached]')).toHaveCount(reached);
       return { count, missed };
     };
     const first = await stopAfter(2);
     expect(first.missed).toContain('raft.leader-forced');
-    expect(first.missed.length).toBeLessThan(SOMETIMES_IDS.length);
+    expect(first.missed.length).toBeLessThan(COVERAGE_POINT_IDS.length);
     await button(page, 'Hunt on').click();
     const second = await stopAfter(first.count);
     expect(first.missed).toEqual(expect.arrayContaining(second.missed));

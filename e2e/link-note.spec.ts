@@ -1,13 +1,13 @@
 import { RELEASE } from '../src/model/release.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
-import { printSteps } from '../src/scenario/link/run-print.ts';
+import { fingerprintSteps } from '../src/scenario/link/run-print.ts';
 import { firstLight } from '../src/scenario/library/first-light.ts';
 import { expect, freshTest, open, seek, test } from './helpers.ts';
 
 const SAID = /^This link was made with another version of the model: from 0\.\d s on/;
 
 test('a link that another model was made with says so in one line, until it is closed', async ({ page }) => {
-  const print = { steps: 30, digits: printSteps(30).map(() => 0) };
+  const print = { steps: 30, digits: fingerprintSteps(30).map(() => 0) };
   const link = await encodeLink(firstLight, { at: 3_000_000, selection: null }, print);
   if (!link.ok) throw new Error(link.error);
   await open(page, link.value);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import type { Showing } from '../src/model/page-api.ts';
-import { packed } from '../src/scenario/testing.ts';
+import type { ShowOptions } from '../src/model/page-api.ts';
+import { linkWithPayload } from '../src/scenario/testing.ts';
 import { partOf } from '../tests/matrix.ts';
 import {
   act,
@@ -61,7 +61,7 @@ async function embed(page: Page, query: string, hash = '#/a-store-dies?t=4.76s')
   await page.evaluate(() => window.raftide.idle());
 }
 
-async function show(page: Page, wanted: Showing): Promise<void> {
+async function show(page: Page, wanted: ShowOptions): Promise<void> {
   expect(await page.evaluate((each) => window.raftide.show(each), wanted)).toMatchObject({ ok: true });
 }
 
@@ -75,7 +75,7 @@ async function linkOf(page: Page): Promise<string> {
 async function importedLink(): Promise<string> {
   const stores = [1, 2, 3].map((id) => ({ az: `az-${id}`, realId: 10 + id }));
   const cluster = { stores, splitKeys: [], regions: [{ voters: [1, 2, 3], leader: 1, realId: 20 }] };
-  return `${await packed(JSON.stringify({ fp: '', doc: { v: 1, id: 'imported', cluster } }))}?t=1s`;
+  return `${await linkWithPayload(JSON.stringify({ fp: '', doc: { v: 1, id: 'imported', cluster } }))}?t=1s`;
 }
 
 async function chooseStory(page: Page, title: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { decodeLink } from '../src/scenario/link/codec.ts';
-import { packed } from '../src/scenario/testing.ts';
+import { linkWithPayload } from '../src/scenario/testing.ts';
 import { act, expect, open, test } from './helpers.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
@@ -9,7 +9,7 @@ const SAVED = {
 };
 
 test('a saved run loses its secret with a warning, and no new one gets in', async ({ page }) => {
-  await open(page, `${await packed(JSON.stringify({ fp: '', doc: SAVED }))}?t=1s`);
+  await open(page, `${await linkWithPayload(JSON.stringify({ fp: '', doc: SAVED }))}?t=1s`);
   const warning = page.getByRole('alert');
   await expect(warning).toContainText('was removed from commands[0].sink');
   // The address bar no longer holds the link with the secret.

@@ -2,7 +2,7 @@ import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Rng } from '../src/base/rng.ts';
-import { isDeadEnd } from '../src/model/cause.ts';
+import { blocksUntilAction } from '../src/model/cause.ts';
 import { CATALOGUE } from '../src/scenario/library/catalogue.ts';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import { readGolden } from '../tests/goldens.ts';
@@ -213,7 +213,7 @@ async function isTrapped(page: Page): Promise<boolean> {
   );
   return (
     run !== 'running' ||
-    (!hasScript && [pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(isDeadEnd))
+    (!hasScript && [pdCause, ...outcome.service.waits.map(({ cause }) => cause)].some(blocksUntilAction))
   );
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LIMIT_IDS } from '../src/model/server-limits.ts';
-import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../src/model/sometimes.ts';
 import { isTest } from './import-rules.mjs';
 import { readModule } from './module-facts.mjs';
 import { listFiles, readSource } from './sources.mjs';
@@ -51,7 +51,7 @@ describe('the servers name', () => {
   });
 
   test('every mark, and the catalogue has each once', () => {
-    expect(SOMETIMES_IDS.filter((id) => !named.has(id.replace(/^limit\./, '')))).toEqual([]);
-    expect(new Set(SOMETIMES_IDS).size).toBe(SOMETIMES_IDS.length);
+    expect(COVERAGE_POINT_IDS.filter((id) => !named.has(id.replace(/^limit\./, '')))).toEqual([]);
+    expect(new Set(COVERAGE_POINT_IDS).size).toBe(COVERAGE_POINT_IDS.length);
   });
 });

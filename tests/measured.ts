@@ -1,8 +1,8 @@
 import { createCore } from '../src/engine/core.ts';
 import type { SimTime } from '../src/model/time.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
-import { kindsToKeep } from '../src/ui/subjects/for-story.ts';
-import type { Ask } from '../src/ui/subjects/subject.ts';
+import { traceKindsToKeep } from '../src/ui/subjects/for-story.ts';
+import type { TraceFetcher } from '../src/ui/subjects/subject.ts';
 import type { EngineOptions } from '../src/engine/api.ts';
 
 /** A run at a moment, with what the page would ask its worker for. */
@@ -11,11 +11,11 @@ export function measured(
   until: SimTime = scenario.untilUs,
   options: Partial<EngineOptions> = {},
 ) {
-  const built = createCore(scenario, { history: true, keptKinds: kindsToKeep(scenario), ...options });
+  const built = createCore(scenario, { history: true, keptKinds: traceKindsToKeep(scenario), ...options });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   engine.advance(until, Infinity, true);
-  const ask: Ask = (filter) => Promise.resolve(engine.search(filter, undefined));
+  const ask: TraceFetcher = (filter) => Promise.resolve(engine.search(filter, undefined));
   const series = engine.series(0, engine.at, 1);
   return { scenario, frame: engine.frame(), summary: engine.summary(0, engine.at), series, ask };
 }

@@ -1,18 +1,18 @@
 import type { Engine } from '../src/engine/index.ts';
 import type { EntityRef } from '../src/model/inspection.ts';
-import { likelyOffers } from '../src/ui/offers/likely.ts';
+import { commonOffers } from '../src/ui/offers/likely.ts';
 import type { Offer } from '../src/ui/offers/offer.ts';
 import { offersFor } from '../src/ui/offers/offers.ts';
-import { actionToJudge, withRefusals } from '../src/ui/offers/refusals.ts';
+import { actionToCheck, withRefusals } from '../src/ui/offers/refusals.ts';
 
 type Judge = Pick<Engine, 'frame' | 'impossible'>;
 
 /** The offers as the page shows them once the worker has answered. */
 export function judgedBy<O extends Offer>(engine: Judge, offers: readonly O[], frame = engine.frame()) {
-  const refusals = offers.map((offer) => engine.impossible(actionToJudge(offer)));
+  const refusals = offers.map((offer) => engine.impossible(actionToCheck(offer)));
   return withRefusals(frame, offers, refusals);
 }
 
 export function quickButtons(engine: Judge, ref: EntityRef, frame = engine.frame()) {
-  return likelyOffers(frame, judgedBy(engine, offersFor(frame, ref), frame));
+  return commonOffers(frame, judgedBy(engine, offersFor(frame, ref), frame));
 }

@@ -3,7 +3,7 @@ import { must } from '../src/base/assert.ts';
 import { createCore } from '../src/engine/core.ts';
 import type { EngineCore } from '../src/engine/core.ts';
 import { WriteReplay } from '../src/engine/waterfall/replay.ts';
-import { linkOf } from '../src/model/cause.ts';
+import { innermostChainLink } from '../src/model/cause.ts';
 import type { Action } from '../src/model/command.ts';
 import { latencyOf } from '../src/model/journal.ts';
 import type { TraceRecord } from '../src/model/trace.ts';
@@ -11,7 +11,7 @@ import { durationOf } from '../src/model/waterfall.ts';
 import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
-import { rowName, sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
+import { rowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/words.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
 
@@ -46,7 +46,7 @@ function after(story: string | ScenarioDoc, forUs: number, ...actions: Action[])
   core.rewrite([{ do: 'continueRun' } as const, ...actions].map((action) => ({ ...action, at: S })));
   core.advance(S + forUs);
   const write = slowest(core, S);
-  return { core, write, sentence: sentenceOf(write, core.frame()) };
+  return { core, write, sentence: latencySentence(write, core.frame()) };
 }
 
 const STORIES = [
@@ -106,8 +106,8 @@ test('a dead store is blamed until the election, and the retries are folded', ()
   const { core, records } = open('a-store-dies');
   core.advance(6 * S);
   const write = slowest(core);
-  expect(sentenceOf(write, core.frame())).toMatch(/store 3 is down\.$/);
-  const region = linkOf(must(write.obstacle, 'an obstacle'), 'via.leader')?.[1];
+  expect(latencySentence(write, core.frame())).toMatch(/store 3 is down\.$/);
+  const region = innermostChainLink(must(write.obstacle, 'an obstacle'), 'via.leader')?.[1];
   const elected = records.find(
     ({ at, event }) =>
       at > write.at &&
@@ -128,7 +128,7 @@ test('a Region whose leader is only cut off is not said to have none', () => {
     { at: 2.6 * S, do: 'heal', id: 'cut' },
   ]);
   core.advance(3 * S);
-  const sentence = sentenceOf(slowest(core), core.frame());
+  const sentence = latencySentence(slowest(core), core.frame());
   expect(sentence).toMatch(/store 2 is cut off in zone 2\.$/);
   expect(sentence).not.toContain('no leader');
 });
@@ -138,7 +138,7 @@ test('a write that fails at once gives its obstacle no duration', () => {
   const failed = core.journal(S, core.at).writes.filter(({ outcome }) => outcome === 'failed');
   expect(failed.length).toBeGreaterThan(2);
   for (const write of failed.slice(-3))
-    expect(sentenceOf(must(replay(core, write), 'waterfall'), core.frame())).toMatch(
+    expect(latencySentence(must(replay(core, write), 'waterfall'), core.frame())).toMatch(
       /fails after [\d.]+ ms[^:]*: pd-1 is down\.$/,
     );
 });
@@ -157,7 +157,7 @@ test('slow disks show in the wait for Raft', () => {
     with: { process, addUs: 40_000 },
   });
   const { write, sentence } = after('a-store-dies', S, slow('store-1'), slow('store-2'));
-  expect(totalsOf(write).find(({ is }) => is === 'raft')?.us).toBeGreaterThan(40_000);
+  expect(waitTotalsOf(write).find(({ is }) => is === 'raft')?.us).toBeGreaterThan(40_000);
   expect(sentence).toMatch(/the disk of store [12] is 40 ms slower/);
 });
 
@@ -173,7 +173,7 @@ test('a write without a majority waits, and then fails', () => {
     'put',
   );
   const failed = must(replay(core, own), 'waterfall');
-  expect(sentenceOf(failed, core.frame())).toMatch(
+  expect(latencySentence(failed, core.frame())).toMatch(
     /^The put of “mine” (fails|ends without an answer) after .* are down\.$/,
   );
   expect(durationOf(failed.rows.flatMap(({ bars }) => bars))).toBe(latencyOf(own, core.at));
@@ -204,8 +204,10 @@ test('a lock wait names its holder', () => {
   const { core } = open('txn-deadlock');
   core.advance(4 * S);
   const write = slowest(core);
-  expect(totalsOf(write).find(({ is }) => is === 'lock')?.us).toBeGreaterThan(0.9 * (write.to - write.at));
-  expect(sentenceOf(write, core.frame())).toMatch(/transaction “(east|west)” .*has locked account/);
+  expect(waitTotalsOf(write).find(({ is }) => is === 'lock')?.us).toBeGreaterThan(
+    0.9 * (write.to - write.at),
+  );
+  expect(latencySentence(write, core.frame())).toMatch(/transaction “(east|west)” .*has locked account/);
 });
 
 test('a replay that keeps up with the run ends like one made afterwards, and changes nothing', () => {

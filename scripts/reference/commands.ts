@@ -1,5 +1,5 @@
-import type { Command } from '../../src/cli/command.ts';
-import { formsOf } from '../../src/cli/command.ts';
+import type { CliCommand } from '../../src/cli/command.ts';
+import { usageLinesOf } from '../../src/cli/command.ts';
 import { COMMANDS } from '../../src/cli/commands.ts';
 import { code, fenced, linkTo, page, prose, table } from './markdown.ts';
 
@@ -30,7 +30,7 @@ export function commandsPage(): string {
   );
 }
 
-function commandSection(command: Command): string[] {
+function commandSection(command: CliCommand): string[] {
   const { name, summary, details = '', flags, example } = command;
   const flagRows = Object.entries(flags).map(([flag, { value, repeats, about }]) => [
     code(value === undefined ? flag : `${flag} ${value}`),
@@ -39,7 +39,7 @@ function commandSection(command: Command): string[] {
   return [
     `## ${code(name)}`,
     helpProse(`${summary} ${details}`),
-    fenced('text', ...formsOf(command).map((form) => `raftide ${form} [flags]`)),
+    fenced('text', ...usageLinesOf(command).map((form) => `raftide ${form} [flags]`)),
     table(
       ['argument', 'meaning'],
       Object.entries(command.arguments).map(([argument, about]) => [code(argument), helpProse(about)]),

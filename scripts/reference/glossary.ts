@@ -1,14 +1,14 @@
 import { REFERENCES } from '../../src/ui/glossary/references.ts';
 import { explain } from '../../src/ui/strings/en/explain.ts';
 import { glossary } from '../../src/ui/strings/en/glossary.ts';
-import { AREAS, TERMS } from '../../src/ui/strings/terms.ts';
+import { GLOSSARY_AREAS, TERMS } from '../../src/ui/strings/terms.ts';
 import { page, prose } from './markdown.ts';
 
 export function glossaryPage(): string {
   return page(
     'Glossary',
     'The terms that the page uses, by area and with their sources. In the page, the key `H` opens the same list.',
-    AREAS.flatMap((area) => [
+    GLOSSARY_AREAS.flatMap((area) => [
       `## ${explain.glossary.areas[area]}`,
       ...TERMS.filter((term) => term.area === area).map(
         ({ id, names: [name] }) =>

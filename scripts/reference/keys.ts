@@ -1,6 +1,6 @@
 import { TOOLS } from '../../src/scenario/link/viewpoint.ts';
 import { TOOL_KEYS } from '../../src/ui/base/tool-keys.ts';
-import { KEYS } from '../../src/ui/help/key-list.ts';
+import { KEYBOARD_SHORTCUTS } from '../../src/ui/help/key-list.ts';
 import { dock } from '../../src/ui/strings/en/dock.ts';
 import { guide } from '../../src/ui/strings/en/guide.ts';
 import { code, codes, page, prose, table } from './markdown.ts';
@@ -15,7 +15,7 @@ export function keysPage(): string {
     'On a Mac, `Ctrl` means `⌘`. Text fields, menus and dialogs keep their own keys.',
     table(
       ['key', 'what it does'],
-      KEYS.map(([keys, what]) => [codes(keys), prose(words[what])]),
+      KEYBOARD_SHORTCUTS.map(([keys, what]) => [codes(keys), prose(words[what])]),
     ),
     '## Tools',
     'The tools are the tabs of the dock, which `P` opens and closes. For a tool without a key, press `Ctrl K` and type its name.',

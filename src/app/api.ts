@@ -11,15 +11,15 @@ import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
-import { askRangeTable, selectRange, zoomTo } from '../ui/state/range.ts';
-import { forkOf } from '../ui/state/versions.ts';
+import { fetchRangeTable, selectRange, zoomTo } from '../ui/state/range.ts';
+import { divergenceTimeOf } from '../ui/state/versions.ts';
 import type { Commands } from '../ui/state/versions.ts';
-import type { Refused } from '../worker/protocol.ts';
-import { fresh, openedAt, readDocument } from './address.ts';
-import type { Opened } from './address.ts';
+import type { RefusalReason } from '../worker/protocol.ts';
+import { runOfScenario, runAtAddress, readDocument } from './address.ts';
+import type { RunToOpen } from './address.ts';
 import { CallOrder } from './call-order.ts';
 import { checkedApi } from './checked-api.ts';
-import type { Opener } from './opener.ts';
+import type { RunOpener } from './opener.ts';
 import { isReadersTurn, showEverything } from '../ui/state/lesson.ts';
 
 declare global {
@@ -28,7 +28,7 @@ declare global {
   }
 }
 
-export function createApi(page: Page, ready: Promise<true>, opener: Opener): RaftideApi {
+export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): RaftideApi {
   const order = new CallOrder(ready, () => page.controller.settled());
   const api: RaftideApi = {
     version: RELEASE,
@@ -61,7 +61,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: Opener): Raf
 }
 
 /** The API calls that open a run and move its playhead. */
-function playingCalls(page: Page, order: CallOrder, opener: Opener) {
+function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
   const { controller, store } = page;
   return {
     idle: () =>
@@ -166,7 +166,7 @@ function editingCalls(page: Page, order: CallOrder) {
         const { versions, commands } = store.getState();
         return Promise.all(
           versions.branches.map(async (branch) => ({
-            from: forkOf(branch, commands) / 1e6,
+            from: divergenceTimeOf(branch, commands) / 1e6,
             newest: branch.newest / 1e6,
             commands: await timedTexts(branch.commands),
           })),
@@ -198,7 +198,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     sentence: () =>
       order.next(async (release) => {
         release();
-        return (await import('./presenting.ts')).sentence(page);
+        return (await import('./presenting.ts')).shownSentence(page);
       }),
     stepClock: (ms) =>
       order.next(async (release) => {
@@ -210,7 +210,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     inspect: (ref) =>
       order.onArrival(async () => {
         const inspection = await engine.inspect(ref);
-        return inspection === null ? null : (await import('./worded.ts')).writtenInspection(inspection);
+        return inspection === null ? null : (await import('./worded.ts')).inspectionInEnglish(inspection);
       }),
     select: (ref) =>
       order.onArrival(async (release) => {
@@ -228,7 +228,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     link: () => order.onArrival(() => page.link()),
     async frame() {
       const frame = await peek(() => store.getState().frame);
-      return frame === null ? null : (await import('./worded.ts')).wordedFrame(frame);
+      return frame === null ? null : (await import('./worded.ts')).frameInEnglish(frame);
     },
   } satisfies Partial<RaftideApi>;
 }
@@ -238,7 +238,7 @@ function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
   const table = async () => {
     await controller.idle();
     const { range } = store.getState();
-    return range && askRangeTable(engine, range);
+    return range && fetchRangeTable(engine, range);
   };
   return {
     range: () => order.onArrival(table),
@@ -272,9 +272,9 @@ function momentOf({ store }: Page): Moment {
   return { at: Math.round(cursor), fingerprint: frame?.fingerprint ?? '', playing };
 }
 
-async function withMoment(page: Page, done: Result<true, Refused>): Promise<Result<Moment>> {
+async function withMoment(page: Page, done: Result<true, RefusalReason>): Promise<Result<Moment>> {
   if (done.ok) return ok(momentOf(page));
-  return fail((await import('./worded.ts')).wordedRefusal(done.error));
+  return fail((await import('./worded.ts')).refusalInEnglish(done.error));
 }
 
 function readGoal(goal: Parameters<RaftideApi['playUntil']>[0]): Result<RunCondition | number | 'outcome'> {
@@ -304,12 +304,12 @@ async function timedTexts(commands: Commands): Promise<TimedText[]> {
   return listedOf(commands).map((command) => ({ at: command.at / 1e6, action: textOf(command) }));
 }
 
-async function readSpec(spec: string | object): Promise<Result<Opened>> {
+async function readSpec(spec: string | object): Promise<Result<RunToOpen>> {
   if (typeof spec === 'object') return readDocument(spec);
   const { libraryDoc } = await import('../scenario/library/index.ts');
   const story = libraryDoc(spec);
-  if (story !== null) return { ok: true, value: fresh(story) };
+  if (story !== null) return { ok: true, value: runOfScenario(story) };
   if (!spec.includes('#/'))
     return fail(`${say.errors.unknownSpec}, got ${JSON.stringify(spec.slice(0, 60))}`);
-  return openedAt(spec);
+  return runAtAddress(spec);
 }

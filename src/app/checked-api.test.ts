@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import type { RaftideApi } from '../model/page-api.ts';
 import { checkedApi } from './checked-api.ts';
-import { answer, asks } from './embed.ts';
+import { replyToMessage, needsReply } from './embed.ts';
 
 type Name = Exclude<keyof RaftideApi, 'version' | 'ready'>;
 
@@ -134,8 +134,12 @@ describe('a message to an embedded page', () => {
     [{ raftide: 1, id: 1, call: 'select', with: [3] }, 1, /^ref: expected something like region:3/],
   ])('%o is answered with an error', async (message, id, error) => {
     const { api, reached } = bench();
-    expect(asks(message)).toBe(true);
-    expect(await answer(api, message)).toEqual({ raftide: 1, id, error: expect.stringMatching(error) });
+    expect(needsReply(message)).toBe(true);
+    expect(await replyToMessage(api, message)).toEqual({
+      raftide: 1,
+      id,
+      error: expect.stringMatching(error),
+    });
     expect(reached).toEqual([]);
   });
 
@@ -146,6 +150,6 @@ describe('a message to an embedded page', () => {
     [{ raftide: 1, id: null, error: 'id: expected a number or a text' }],
     [{ raftide: 1, event: 'moment' }],
   ])('%o is not answered', (message) => {
-    expect(asks(message)).toBe(false);
+    expect(needsReply(message)).toBe(false);
   });
 });

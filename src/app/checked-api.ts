@@ -1,21 +1,21 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Shape } from '../model/arguments.ts';
+import type { Validator } from '../model/arguments.ts';
 import {
   choiceOf,
   ENGINE_STEPS,
-  expecting,
+  makeValidator,
   objectOf,
   orNull,
   orThrow,
   runCondition,
-  show,
-  someObject,
-  someText,
+  formatArgument,
+  objectValidator,
+  textValidator,
   wholeNumber,
 } from '../model/arguments.ts';
 import type { Condition } from '../model/condition.ts';
-import type { RaftideApi, Showing, WantedRange } from '../model/page-api.ts';
+import type { RaftideApi, ShowOptions, WantedRange } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { SELECTION } from '../scenario/link/viewpoint.ts';
@@ -54,7 +54,7 @@ async function ifGood<T, Value>(
 
 /** Accepts any string or object. The contents are checked later, by the parser that the call loads. */
 const textOrObject = (expected: string) =>
-  expecting<string | object>(expected, (input) =>
+  makeValidator<string | object>(expected, (input) =>
     typeof input === 'string' || (typeof input === 'object' && input !== null) ? input : undefined,
   );
 
@@ -62,22 +62,22 @@ const runSpec = textOrObject('the id of a story, a link, or a scenario document'
 const actionSpec = textOrObject('an action such as "kill process=store-1", or the same as an object');
 
 /** Accepts a time. A bare number means seconds here, unlike in the npm package. */
-const seconds = expecting<string | number>('seconds or a time such as "12.5s"', (input) => {
+const seconds = makeValidator<string | number>('seconds or a time such as "12.5s"', (input) => {
   if (typeof input === 'string') return parseDuration(input) === null ? undefined : input;
   return typeof input === 'number' && input >= 0 && input < Infinity ? input : undefined;
 });
 
 const playRate = orNull(
-  expecting('simulated seconds per second, above 0', (input) =>
+  makeValidator('simulated seconds per second, above 0', (input) =>
     typeof input === 'number' && input > 0 ? input : undefined,
   ),
 );
 
-const clockStep = expecting('milliseconds from 0 to 60000, or null', (input) =>
+const clockStep = makeValidator('milliseconds from 0 to 60000, or null', (input) =>
   input === null || (typeof input === 'number' && input >= 0 && input <= 60_000) ? input : undefined,
 );
 
-const playGoal: Shape<Condition | number> = (name, input) => {
+const playGoal: Validator<Condition | number> = (name, input) => {
   if (input === 'outcome') return ok(input);
   const isTime = typeof input === 'number' || (typeof input === 'string' && /^\d/.test(input));
   return isTime ? seconds(name, input) : runCondition(name, input);
@@ -86,31 +86,31 @@ const playGoal: Shape<Condition | number> = (name, input) => {
 const stepKind = choiceOf([...ENGINE_STEPS, 'selection']);
 const place = wholeNumber(0, LIMITS.commands);
 
-const timedAction = objectOf({ at: seconds, action: someText });
+const timedAction = objectOf({ at: seconds, action: textValidator });
 
 /** Only null removes a command: a forgotten argument must not. */
-const commandOrNull: Shape<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
+const commandOrNull: Validator<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
   input === null ? ok(null) : timedAction(name, input);
 
-const optionalFlag = expecting('true or false', (input = false) =>
+const optionalFlag = makeValidator('true or false', (input = false) =>
   typeof input === 'boolean' ? input : undefined,
 );
 const wantedRange = objectOf({ from: seconds, to: seconds, zoom: optionalFlag });
 
 /** Accepts a time range, or null to clear the selected range. A missing argument is an error. */
-const rangeOrNull: Shape<WantedRange | null> = (name, input) =>
+const rangeOrNull: Validator<WantedRange | null> = (name, input) =>
   input === null ? ok(null) : wantedRange(name, input);
 
-const selectionOrNull = expecting('something like region:3, or null', (input) =>
+const selectionOrNull = makeValidator('something like region:3, or null', (input) =>
   input === null || (typeof input === 'string' && SELECTION.test(input)) ? input : undefined,
 );
 
 /** Accepts any string, because `inspect` returns null for a reference that names nothing. */
-const anyRef = expecting('something like region:3', (input) =>
+const anyRef = makeValidator('something like region:3', (input) =>
   typeof input === 'string' ? input : undefined,
 );
 
-const SHOWN: Readonly<Record<keyof Showing, true>> = {
+const SHOWN: Readonly<Record<keyof ShowOptions, true>> = {
   look: true,
   theme: true,
   view: true,
@@ -118,14 +118,16 @@ const SHOWN: Readonly<Record<keyof Showing, true>> = {
   rate: true,
 };
 
-/** Checks only the field names of the argument of `show`, which checks the values itself. */
-const showing: Shape<Showing> = (name, input) => {
-  const given = someObject(name, input);
+/** Checks only the field names of the argument of `formatArgument`, which checks the values itself. */
+const showing: Validator<ShowOptions> = (name, input) => {
+  const given = objectValidator(name, input);
   if (!given.ok) return given;
   const unknown = Object.keys(given.value).find(
     (field) => !Object.hasOwn(SHOWN, field) && given.value[field] !== undefined,
   );
   return unknown === undefined
     ? given
-    : fail(`${name}: expected only the fields ${Object.keys(SHOWN).join(', ')}, got ${show(unknown)}`);
+    : fail(
+        `${name}: expected only the fields ${Object.keys(SHOWN).join(', ')}, got ${formatArgument(unknown)}`,
+      );
 };

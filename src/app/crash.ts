@@ -1,13 +1,13 @@
 import { RELEASE } from '../model/release.ts';
-import { chosenIn } from '../scenario/link/choices.ts';
+import { nonDefaultChoices } from '../scenario/link/choices.ts';
 import { clicksOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { EngineClient } from '../worker/client.ts';
-import { defaultRun, fresh } from './address.ts';
+import { defaultRun, runOfScenario } from './address.ts';
 import type { AddressBar } from './history.ts';
-import type { Opener } from './opener.ts';
-import { reloadWith, troubleOf } from './troubles.ts';
+import type { RunOpener } from './opener.ts';
+import { reloadWithRun, crashKindOf } from './troubles.ts';
 
 /** Stops the run and shows the first failure, with a link under `base` that reproduces it. */
 export async function showCrash(error: unknown, page: Page, base: string): Promise<void> {
@@ -17,7 +17,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
   const { scenario, keyframeAt } = store.getState();
   const text = error instanceof Error ? error.message : String(error);
   const crash = {
-    trouble: troubleOf(text),
+    trouble: crashKindOf(text),
     error: text,
     link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE}`,
     keyframeAt,
@@ -29,10 +29,10 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
 }
 
 /** Recovers from a crash: starts a new worker and reopens the last screen and run, at the newest keyframe before the crash. */
-export async function restart(
+export async function restartAfterCrash(
   engine: EngineClient,
   store: UiStore,
-  opener: Opener,
+  opener: RunOpener,
   address: AddressBar,
 ): Promise<void> {
   const state = store.getState();
@@ -40,10 +40,12 @@ export async function restart(
   const scenario = opener.isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
-    reloadWith(scenario && { scenario, at: Math.floor(cursor), ...chosenIn(state), ...clicksOf(state) });
+    reloadWithRun(
+      scenario && { scenario, at: Math.floor(cursor), ...nonDefaultChoices(state), ...clicksOf(state) },
+    );
     return;
   }
-  const run = fresh(await engine.document().catch(() => scenario ?? defaultRun().scenario));
+  const run = runOfScenario(await engine.document().catch(() => scenario ?? defaultRun().scenario));
   const viewpoint = {
     at: crash?.keyframeAt ?? 0,
     selection: null,
@@ -54,6 +56,8 @@ export async function restart(
   if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
   else
     await address.open(() =>
-      opener.openAddress(scenario && { ...run, viewpoint: { ...viewpoint, selection, ...chosenIn(state) } }),
+      opener.openAddress(
+        scenario && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultChoices(state) } },
+      ),
     );
 }

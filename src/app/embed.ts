@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { show } from '../model/arguments.ts';
+import { formatArgument } from '../model/arguments.ts';
 import type { EmbedView } from '../ui/state/tools.ts';
 import { VIEWS } from '../ui/state/tools.ts';
 import { themeNamed } from '../ui/theme/theme.ts';
@@ -82,13 +82,13 @@ export function listenToParent(api: RaftideApi, store: UiStore, staying: Promise
     if (event.source !== parent) return;
     const reply = (message: unknown) => parent.postMessage(message, { targetOrigin: '*' });
     if (event.data === 'PING') void staying.then(() => reply('PONG'));
-    else if (asks(event.data)) void answer(api, event.data).then(reply);
+    else if (needsReply(event.data)) void replyToMessage(api, event.data).then(reply);
   });
   tellMoments(store, parent);
 }
 
 /** Runs the call in a parent page's message and returns the reply, with a value or an error. Never throws. */
-export async function answer(api: RaftideApi, message: Message): Promise<object> {
+export async function replyToMessage(api: RaftideApi, message: Message): Promise<object> {
   const id = message.id ?? null;
   const call = readCall(message);
   if (!call.ok) return { raftide: 1, id, error: call.error };
@@ -105,21 +105,22 @@ export async function answer(api: RaftideApi, message: Message): Promise<object>
  * True if a message needs a reply: it has the field `raftide`, and is neither a reply nor an event. A page outside a frame is its own
  * parent, and a parent may echo messages, so replying to those two kinds would loop forever.
  */
-export function asks(data: unknown): data is Message {
+export function needsReply(data: unknown): data is Message {
   if (typeof data !== 'object' || data === null || !('raftide' in data)) return false;
   return 'call' in data || !('value' in data || 'error' in data || 'event' in data);
 }
 
 function readCall({ raftide, id, call, with: parameters = [] }: Message): Result<Call> {
-  if (raftide !== 1) return fail(`raftide: expected 1, got ${show(raftide)}`);
+  if (raftide !== 1) return fail(`raftide: expected 1, got ${formatArgument(raftide)}`);
   if (typeof id !== 'number' && typeof id !== 'string')
-    return fail(`id: expected a number or a text, got ${show(id)}`);
+    return fail(`id: expected a number or a text, got ${formatArgument(id)}`);
   const name = CALLS.find((known) => known === call);
   if (name === undefined) {
-    const what = typeof call === 'string' ? `unknown call ${show(call)}` : 'call';
+    const what = typeof call === 'string' ? `unknown call ${formatArgument(call)}` : 'call';
     return fail(`${what}: expected one of ${CALLS.join(', ')}`);
   }
-  if (!Array.isArray(parameters)) return fail(`with: expected a list of arguments, got ${show(parameters)}`);
+  if (!Array.isArray(parameters))
+    return fail(`with: expected a list of arguments, got ${formatArgument(parameters)}`);
   return ok({ name, parameters });
 }
 

@@ -1,6 +1,6 @@
 import type { EngineClient, WorkerPort } from '../worker/client.ts';
 import { createEngineClient } from '../worker/client.ts';
-import { Spares } from '../worker/spares.ts';
+import { SpareEnginePool } from '../worker/spares.ts';
 
 declare global {
   interface Window {
@@ -15,7 +15,7 @@ export function startEngine(onCrash: (error: string) => void): EngineClient {
 }
 
 /** Lends a spare engine. It has no crash handler: the borrower learns of a crash from the call that fails. */
-export const startSpareEngine = new Spares(() => startEngine(() => undefined)).lend;
+export const startSpareEngine = new SpareEnginePool(() => startEngine(() => undefined)).lend;
 
 function startWorker(): WorkerPort {
   try {

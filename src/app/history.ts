@@ -28,7 +28,7 @@ function placeOf(address: string): string {
 }
 
 /** The parts of `window` that the address bar uses, so that a test can fake them. */
-export interface Tab {
+export interface BrowserTab {
   readonly location: Pick<Location, 'href'>;
   readonly history: Pick<History, 'state' | 'pushState' | 'replaceState'>;
 }
@@ -50,7 +50,7 @@ export class AddressBar {
     private readonly store: UiStore,
     private readonly linkOf: (more: Partial<Viewpoint>) => Promise<Result<string>>,
     private readonly isEmbedded: boolean,
-    private readonly tab: Tab,
+    private readonly tab: BrowserTab,
   ) {}
 
   get href(): string {
@@ -144,7 +144,10 @@ async function addressOfScreen(screen: Screen): Promise<Address | null> {
   const { kind } = screen;
   if (kind === 'hunt') return addressOfHunt(screen.request);
   if (kind !== 'layouts' || screen.request === 'address') return null;
-  return { kind, request: screen.request ?? (await import('../scenario/layouts/presets.ts')).USUAL_REQUEST };
+  return {
+    kind,
+    request: screen.request ?? (await import('../scenario/layouts/presets.ts')).DEFAULT_LAYOUTS_REQUEST,
+  };
 }
 
 function addressOfHunt(request: HuntRequest): Address | null {

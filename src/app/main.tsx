@@ -13,7 +13,7 @@ import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { storedLetterKeys } from '../ui/state/letter-keys.ts';
 import { applyLanguage, applyTheme, copiedLink, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { createUiStore, INITIAL } from '../ui/state/store.ts';
+import { createUiStore, INITIAL_UI_STATE } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
 import { openTradeOff } from '../ui/state/open-trade-off.ts';
@@ -22,21 +22,21 @@ import { say, storedLanguage } from '../ui/strings/index.ts';
 import {
   prefersReducedMotion,
   resolveTheme,
-  storedChoice,
+  storedThemeChoice,
   watchReducedMotion,
   watchSystemTheme,
 } from '../ui/theme/theme.ts';
 import '../ui/theme/tokens.css';
-import { firstScreen, fresh, readFile, releaseAt } from './address.ts';
+import { firstScreen, runOfScenario, readScenarioFile, releaseAt } from './address.ts';
 import { createApi } from './api.ts';
-import { restart, showCrash } from './crash.ts';
+import { restartAfterCrash, showCrash } from './crash.ts';
 import { watchDrops } from './drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine, startSpareEngine } from './engine.ts';
 import { AddressBar, fragmentFor } from './history.ts';
-import { Opener } from './opener.ts';
+import { RunOpener } from './opener.ts';
 import { Site } from './site.ts';
-import { keptRelease, keptRun, troubleOf } from './troubles.ts';
+import { savedRunRelease, takeSavedRun, crashKindOf } from './troubles.ts';
 import { titleOf } from '../ui/state/title.ts';
 
 /* Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
@@ -58,7 +58,7 @@ const controller = new Controller({
 });
 
 const address = new AddressBar(store, (more) => makeLink(engine, store, more), embedded !== null, window);
-const opener = new Opener(store, controller, address, embedded !== null, (viewpoint) =>
+const opener = new RunOpener(store, controller, address, embedded !== null, (viewpoint) =>
   openTradeOff(page, viewpoint),
 );
 const root = createRoot(must(document.getElementById('root'), 'the root element'));
@@ -70,7 +70,7 @@ const page: Page = {
   engine,
   startSpareEngine,
   startJobWorker: () => startEngine(() => undefined),
-  openDatabase: async (process) => (await import('./database.ts')).openServer(engine, process),
+  openDatabase: async (process) => (await import('./database.ts')).openSqliteFor(engine, process),
   openStory: (id) => void opener.openStory(id),
   explainScreen: () => void opener.explainScreen(),
   openFragment: (fragment) => void opener.openFragment(fragment),
@@ -97,10 +97,10 @@ const page: Page = {
     if (site !== null) window.open(site.newestAddress(), embedded === null ? '_self' : '_blank', 'noopener');
   },
   async openDocument(scenario, viewpoint = NO_VIEWPOINT, play = false) {
-    await opener.openAnother({ ...fresh(scenario), viewpoint, play: play || viewpoint.at === null });
+    await opener.openAnother({ ...runOfScenario(scenario), viewpoint, play: play || viewpoint.at === null });
   },
   async openFile(file) {
-    const run = await readFile(file);
+    const run = await readScenarioFile(file);
     if (!run.ok) return run;
     await opener.openAnother(run.value);
     return { ok: true, value: true };
@@ -109,15 +109,18 @@ const page: Page = {
     const link = await making;
     if (!link.ok) return link;
     try {
-      const { oneFile } = await import('./one-file/one-file.ts');
-      return { ok: true, value: await oneFile(link.value, document.title, site?.folderOf(RELEASE) ?? './') };
+      const { bundleAsOneFile } = await import('./one-file/one-file.ts');
+      return {
+        ok: true,
+        value: await bundleAsOneFile(link.value, document.title, site?.folderOf(RELEASE) ?? './'),
+      };
     } catch (error) {
       return { ok: false, error: error instanceof Error ? error.message : String(error) };
     }
   },
   setTheme: (next) => applyTheme(store, next, true),
   setLanguage: (language) => applyLanguage(store, language, true),
-  restart: () => void restart(engine, store, opener, address),
+  restart: () => void restartAfterCrash(engine, store, opener, address),
   crashed: (error) => void crashed(error),
 };
 
@@ -131,7 +134,7 @@ function withBase(fragment: Result<string>): Result<string> {
 }
 
 function initialState(): Partial<UiState> {
-  const choice = embedded?.theme ?? storedChoice();
+  const choice = embedded?.theme ?? storedThemeChoice();
   return {
     ...(embedded === null ? { screen: firstScreen(location.hash) } : embedState(embedded.pane)),
     themeChoice: choice,
@@ -149,7 +152,7 @@ function embedState(view: EmbedView): Partial<UiState> {
 /** On a published site, redirects to the release that made the link. Resolves only if there is no redirect. */
 async function forward(): Promise<void> {
   // If the link decoder cannot be fetched, the error is reported later, when the link is opened.
-  await site?.forward(keptRelease() ?? (await releaseAt(location.hash).catch(() => undefined)));
+  await site?.forward(savedRunRelease() ?? (await releaseAt(location.hash).catch(() => undefined)));
 }
 
 function crashed(error: unknown): Promise<void> {
@@ -161,11 +164,11 @@ function start(): Promise<true> {
   isStarted = true;
   const opened = address
     .open(async () => {
-      store.setState({ ...INITIAL, ...initialState() });
+      store.setState({ ...INITIAL_UI_STATE, ...initialState() });
       applyTheme(store, store.getState().themeChoice, false);
       await applyLanguage(store, storedLanguage(), false);
       await staying;
-      await opener.openAddress(await keptRun());
+      await opener.openAddress(await takeSavedRun());
     })
     .catch(crashed)
     .then((): true => true);
@@ -199,7 +202,7 @@ window.addEventListener(
 );
 window.addEventListener('raftide:reset', reset);
 window.addEventListener('unhandledrejection', (event) => {
-  if (troubleOf(String(event.reason)) !== 'unfetched') return;
+  if (crashKindOf(String(event.reason)) !== 'unfetched') return;
   event.preventDefault();
   void crashed(event.reason);
 });

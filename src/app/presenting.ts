@@ -1,13 +1,13 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { Showing } from '../model/page-api.ts';
+import type { ShowOptions } from '../model/page-api.ts';
 import type { SimTime } from '../model/time.ts';
 import { LOOKS, type Look } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { plainOf, readCaption } from '../ui/narration/markup.ts';
+import { stripMarkup, readCaption } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
@@ -22,7 +22,7 @@ import { choicesOf } from '../ui/state/viewpoint.ts';
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
-export async function show({ store, controller }: Page, wanted: Showing): Promise<Result<true>> {
+export async function show({ store, controller }: Page, wanted: ShowOptions): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
   const lists = { look: LOOKS, theme: THEME_CHOICES, view: VIEWS };
   for (const name of ['look', 'theme', 'view'] as const) {
@@ -101,12 +101,14 @@ export async function playUntil(
   await controller.idle();
   const state = store.getState();
   return ok(
-    isReadersTurn(state) ? await sentence(page) : plainOf(narrate(state, state.frame, state.cursor).words),
+    isReadersTurn(state)
+      ? await shownSentence(page)
+      : stripMarkup(narrate(state, state.frame, state.cursor).words),
   );
 }
 
 /** Returns the narration sentence that the page currently shows, whichever screen is open. */
-export async function sentence({ store }: Page): Promise<string> {
+export async function shownSentence({ store }: Page): Promise<string> {
   // A lesson's component is loaded on demand, and may appear later than its run.
   const awaitsLesson = () => {
     const { lesson, screen, crash } = store.getState();

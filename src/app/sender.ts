@@ -1,10 +1,10 @@
 import { RELEASE } from '../model/release.ts';
 import type { UiStore } from '../ui/state/store.ts';
-import type { Opened } from './address.ts';
+import type { RunToOpen } from './address.ts';
 import { Site } from './site.ts';
 
 /** Warns the reader if the link being opened was made by another release, and offers that release's page if the site has it. */
-export async function noteSender(store: UiStore, { origin, hash }: Opened): Promise<void> {
+export async function noteLinkRelease(store: UiStore, { origin, hash }: RunToOpen): Promise<void> {
   const { release = RELEASE } = origin;
   const sender = release === RELEASE ? null : { release, link: null };
   store.setState({ sender, linkNote: sender === null ? null : 'may-differ' });

@@ -1,19 +1,19 @@
 import { RELEASE } from '../model/release.ts';
 import { NO_ORIGIN } from '../scenario/link/viewpoint.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
-import type { Trouble } from '../ui/state/store.ts';
+import type { CrashKind } from '../ui/state/store.ts';
 import { tabStorage } from '../ui/storage/storage.ts';
-import { ENDED, NOT_STARTED } from '../worker/client.ts';
-import type { Opened } from './address.ts';
+import { WORKER_ENDED_ERROR, NOT_STARTED_ERROR } from '../worker/client.ts';
+import type { RunToOpen } from './address.ts';
 import { readDocument } from './address.ts';
 
 /** Matches the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */
 const UNFETCHED = /dynamically imported module|Importing a module script failed|Unable to preload/;
 const KEPT = 'raftide.kept-run';
 
-export function troubleOf(error: string): Trouble {
-  if (error === NOT_STARTED || UNFETCHED.test(error)) return 'unfetched';
-  return error === ENDED ? 'ended' : 'bug';
+export function crashKindOf(error: string): CrashKind {
+  if (error === NOT_STARTED_ERROR || UNFETCHED.test(error)) return 'unfetched';
+  return error === WORKER_ENDED_ERROR ? 'ended' : 'bug';
 }
 
 /** The run that is saved across a reload. The page that reads it may be of a later release; 0.1.0 saved only `scenario` and `at`. */
@@ -26,17 +26,17 @@ interface Kept extends Pick<Viewpoint, 'at' | 'clicks'> {
  * Reloads the page with the same run. The run goes into the tab's storage and not into a link, since the link encoder may be the module
  * that failed to load.
  */
-export function reloadWith(run: Omit<Kept, 'release'> | null): void {
+export function reloadWithRun(run: Omit<Kept, 'release'> | null): void {
   if (run !== null) tabStorage.set(KEPT, JSON.stringify({ ...run, release: RELEASE }));
   location.reload();
 }
 
-export function keptRelease(): string | undefined {
+export function savedRunRelease(): string | undefined {
   return readKept()?.release;
 }
 
-/** Returns the run that {@link reloadWith} saved, and deletes it from storage. Null if there is none. */
-export async function keptRun(): Promise<Opened | null> {
+/** Returns the run that {@link reloadWithRun} saved, and deletes it from storage. Null if there is none. */
+export async function takeSavedRun(): Promise<RunToOpen | null> {
   const kept = readKept();
   if (kept === null) return null;
   const { scenario, release, ...viewpoint } = kept;
@@ -56,6 +56,6 @@ function readKept(): Kept | null {
 }
 
 /** Combines the run that was open before a crash with the screen that the URL names. */
-export function resumed(kept: Opened, named: Opened): Opened {
+export function resumedRun(kept: RunToOpen, named: RunToOpen): RunToOpen {
   return { ...named, ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
 }

@@ -5,11 +5,11 @@ const FLOAT = new Float64Array(1);
 const FLOAT_BYTES = new Uint8Array(FLOAT.buffer);
 
 /** Zigzag encoding: maps a signed integer to one ≥ 0, so that small magnitudes stay small. */
-export function unsignedOf(value: number): number {
+export function zigzagEncode(value: number): number {
   return value < 0 ? -value * 2 - 1 : value * 2;
 }
 
-export function signedOf(value: number): number {
+export function zigzagDecode(value: number): number {
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
 
@@ -48,7 +48,7 @@ export class ByteWriter {
 
   /** Writes a signed integer as a zigzag varint, so that small magnitudes are short. */
   signed(value: number): void {
-    this.varint(unsignedOf(value));
+    this.varint(zigzagEncode(value));
   }
 
   float64(value: number): void {
@@ -116,7 +116,7 @@ export class ByteReader {
   }
 
   signed(): number {
-    return signedOf(this.varint());
+    return zigzagDecode(this.varint());
   }
 
   float64(): number {

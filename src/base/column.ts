@@ -51,6 +51,6 @@ export function writeColumns(columns: readonly Column[], out: ByteWriter): Secti
 }
 
 /** Points each column's reader at the start of its section. Columns created after the state was written have no section. */
-export function beginColumns(columns: readonly Column[], { bytes, ends }: Sections): void {
+export function rewindColumnReaders(columns: readonly Column[], { bytes, ends }: Sections): void {
   for (let i = 0; i + 1 < ends.length; i++) (columns[i] as Column).from.begin(bytes, ends[i] as number);
 }

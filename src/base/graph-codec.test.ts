@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GraphCodec } from './graph-codec.ts';
-import { Packer } from './pack.ts';
-import type { Records } from './record-list.ts';
+import { DeltaPacker } from './pack.ts';
+import type { RecordStorage } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { Sections } from './sections.ts';
-import type { Settling } from './settle.ts';
-import { SETTLE } from './settle.ts';
-import { Shared } from './shared.ts';
+import type { Normalisable } from './settle.ts';
+import { NORMALISE } from './settle.ts';
+import { SharedAcrossCopies } from './shared.ts';
 
-class Tree extends Shared {
+class Tree extends SharedAcrossCopies {
   readonly leaves = [1, 2, 3];
 }
 
@@ -28,7 +28,7 @@ class Account {
 }
 
 /** A record store that keeps the objects themselves, unserialised. */
-class Plain implements Records {
+class Plain implements RecordStorage {
   readonly all: object[] = [];
 
   add(record: object): number {
@@ -171,9 +171,9 @@ describe('a state as bytes', () => {
   });
 
   test('has what settles in its settled layout', () => {
-    class Bag implements Settling {
+    class Bag implements Normalisable {
       constructor(private things: number[]) {}
-      [SETTLE](): void {
+      [NORMALISE](): void {
         this.things = this.things.sort((a, b) => a - b);
       }
     }
@@ -194,7 +194,7 @@ describe('a state as bytes', () => {
     }
     const after = codec.write(accounts);
     expect(codec.read(after)).toEqual(accounts);
-    expect(new Packer().pack(after, before).bytes.length).toBeLessThan(before.bytes.length / 15);
+    expect(new DeltaPacker().pack(after, before).bytes.length).toBeLessThan(before.bytes.length / 15);
   });
 });
 

@@ -1,48 +1,48 @@
 import { assert, must } from './assert.ts';
 import { ByteReader } from './bytes.ts';
 import type { Column } from './column.ts';
-import { beginColumns } from './column.ts';
+import { rewindColumnReaders } from './column.ts';
 import type { ObjectReuse } from './object-reuse.ts';
 import {
-  AGAIN,
+  BACK_REFERENCE,
   ARRAY,
-  COMMON,
-  EMPTY,
+  COMMON_OBJECT,
+  EMPTY_ARRAY,
   FALSE,
   FLOAT,
   FUNCTION,
   INFINITE,
   INTEGER_ARRAYS,
   INTEGERS,
-  LATIN,
+  LATIN1_STRING,
   MAP,
   NATURAL,
-  NEAR,
+  NEAR_NUMBER,
   NEGATIVE,
   NO_FIELDS,
   NULL,
   OBJECT,
-  PADDED,
+  PADDED_STRING,
   RECORD,
   RECORD_LIST,
   SET,
-  SMALL,
-  STREAM,
+  SMALL_INTEGER,
+  RNG_STREAM,
   TRUE,
   UNDEFINED,
-  WIDE,
-  WORD,
+  WIDE_STRING,
+  INTERNED_STRING,
 } from './graph-tags.ts';
 import type { Fields } from './graph-tags.ts';
-import { readLetters } from './letters.ts';
+import { readChars } from './letters.ts';
 import { RecentNumbers } from './recent-numbers.ts';
-import type { Records } from './record-list.ts';
+import type { RecordStorage } from './record-list.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { Sections } from './sections.ts';
 import type { Shape } from './shapes.ts';
-import type { StreamTable } from './stream-table.ts';
-import type { Vocabulary } from './vocabulary.ts';
+import type { RngStreamTable } from './stream-table.ts';
+import type { InternTables } from './vocabulary.ts';
 
 /** The id of an object that is referenced only once, and so needs none. */
 const ALONE = -1;
@@ -72,9 +72,9 @@ export class GraphReader {
   private from: ByteReader;
 
   constructor(
-    private readonly records: Records,
-    private readonly vocabulary: Vocabulary,
-    private readonly streams: StreamTable,
+    private readonly records: RecordStorage,
+    private readonly vocabulary: InternTables,
+    private readonly streams: RngStreamTable,
     private readonly former: ObjectReuse | null,
   ) {
     this.column = vocabulary.root;
@@ -96,7 +96,7 @@ export class GraphReader {
     this.places = places;
     this.ids = ids;
     this.nextPlace = places[0] ?? -1;
-    beginColumns(this.vocabulary.shapes.columns, state);
+    rewindColumnReaders(this.vocabulary.shapes.columns, state);
     return this.value(was);
   }
 
@@ -118,8 +118,8 @@ export class GraphReader {
 
   private valueOf(tag: number, was: unknown): unknown {
     const { from } = this;
-    if (tag >= SMALL) return tag - SMALL;
-    if (tag >= NEAR) return this.number(this.recent.named(tag - NEAR));
+    if (tag >= SMALL_INTEGER) return tag - SMALL_INTEGER;
+    if (tag >= NEAR_NUMBER) return this.number(this.recent.named(tag - NEAR_NUMBER));
     if (tag >= RECORD) {
       this.lastRecord += from.signed();
       return this.records.get(this.lastRecord, tag - RECORD);
@@ -139,16 +139,16 @@ export class GraphReader {
         return -from.varint();
       case FLOAT:
         return from.float64();
-      case WORD:
+      case INTERNED_STRING:
         return this.vocabulary.words[from.varint()];
-      case LATIN:
-      case WIDE:
+      case LATIN1_STRING:
+      case WIDE_STRING:
         return this.letters(tag);
-      case PADDED:
+      case PADDED_STRING:
         return this.letters(from.byte()) + '.'.repeat(from.varint()) + this.letters(from.byte());
-      case AGAIN:
+      case BACK_REFERENCE:
         return this.shared.get(from.varint());
-      case COMMON:
+      case COMMON_OBJECT:
         return this.vocabulary.common[from.varint()];
       case INFINITE:
         return Infinity;
@@ -158,7 +158,7 @@ export class GraphReader {
         return null;
       case OBJECT:
         return this.object(was);
-      case EMPTY:
+      case EMPTY_ARRAY:
         return this.empty(was);
       default:
         return this.container(tag, was);
@@ -166,7 +166,7 @@ export class GraphReader {
   }
 
   private letters(tag: number): string {
-    return readLetters(this.from, this.from.varint(), tag === WIDE);
+    return readChars(this.from, this.from.varint(), tag === WIDE_STRING);
   }
 
   private number(value: number): number {
@@ -241,7 +241,7 @@ export class GraphReader {
         return this.set(length, was);
       case RECORD_LIST:
         return this.recordList(length, was);
-      case STREAM:
+      case RNG_STREAM:
         return this.stream(length, was);
       default:
         assert(tag === INTEGERS, `no such thing in a state: ${tag}`);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { InFlight } from './in-flight.ts';
+import { InFlightMap } from './in-flight.ts';
 import { Rng } from './rng.ts';
 
 describe('what is in flight', () => {
   it('answers like a map, in the same order, however long it is used', () => {
     const rng = Rng.fromSeed(5);
-    const flying = new InFlight<number, number>();
+    const flying = new InFlightMap<number, number>();
     const twin = new Map<number, number>();
     for (let step = 0; step < 2_000; step++) {
       const key = rng.below(12);

@@ -5,7 +5,7 @@ const SETS_PER_MAP = 128;
  * the old generation, all later ones are allocated there and keep their values from being collected young. This class replaces its `Map`
  * now and then to prevent that.
  */
-export class InFlight<K, V> {
+export class InFlightMap<K, V> {
   private map: Map<K, V>;
   private sets = 0;
 

@@ -6,7 +6,7 @@ const LETTERS_MAX = 256;
 const LETTERS: number[][] = [];
 
 /** Reads a string of `count` characters in a few chunks. A string built one character at a time takes fifty times its length in memory. */
-export function readLetters(from: ByteReader, count: number, isWide: boolean): string {
+export function readChars(from: ByteReader, count: number, isWide: boolean): string {
   let text = '';
   for (let left = count; left > 0; left -= LETTERS_MAX) {
     const length = Math.min(left, LETTERS_MAX);
@@ -19,7 +19,7 @@ export function readLetters(from: ByteReader, count: number, isWide: boolean): s
 }
 
 /** Writes the characters `[from, to)` of a text: as varints if `isWide`, and otherwise as bytes. */
-export function writeLetters(text: string, from: number, to: number, isWide: boolean, out: ByteWriter): void {
+export function writeChars(text: string, from: number, to: number, isWide: boolean, out: ByteWriter): void {
   for (let i = from; i < to; i++) {
     const code = text.charCodeAt(i);
     if (isWide) out.varint(code);

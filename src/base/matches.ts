@@ -1,4 +1,4 @@
-import { RECENTS } from './pack-code.ts';
+import { RECENT_DISTANCES } from './pack-code.ts';
 
 /** The match finder's hash table has 2^SLOT_BITS slots. Each holds a four-byte position, keyed by a hash of the bytes at that position. */
 const SLOT_BITS = 17;
@@ -13,7 +13,7 @@ const COPY_STRIDE = 8;
  * elsewhere.
  */
 const HOME_BITS = 8;
-const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENTS };
+const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCES };
 const ELSEWHERE_BITS = 27;
 /** A match of this many bytes ends the search, and ranks above any shorter match. */
 const LONG = 48;
@@ -27,27 +27,28 @@ export class RecentDistances {
     return this.list[place] as number;
   }
 
-  /** Returns the index of a distance in the list, or `RECENTS` if it is absent. */
+  /** Returns the index of a distance in the list, or `RECENT_DISTANCES` if it is absent. */
   find(distance: number): number {
     let place = 0;
-    while (place < RECENTS && this.list[place] !== distance) place++;
+    while (place < RECENT_DISTANCES && this.list[place] !== distance) place++;
     return place;
   }
 
   use(distance: number): void {
     const { list } = this;
-    for (let i = Math.min(this.find(distance), RECENTS - 1); i > 0; i--) list[i] = list[i - 1] as number;
+    for (let i = Math.min(this.find(distance), RECENT_DISTANCES - 1); i > 0; i--)
+      list[i] = list[i - 1] as number;
     list[0] = distance;
   }
 }
 
-/** Allocates the hash table in which `Matches` indexes earlier positions. */
-export function newSlots(): Int32Array {
+/** Allocates the hash table in which `MatchFinder` indexes earlier positions. */
+export function newMatchTable(): Int32Array {
   return new Int32Array(1 << SLOT_BITS);
 }
 
 /** An LZ77 match finder: for a position in `all`, finds an earlier occurrence of the same bytes. */
-export class Matches {
+export class MatchFinder {
   /** The length of the match that `find` found. `distance` is how far back it starts. */
   length = 0;
   distance = 0;
@@ -55,7 +56,7 @@ export class Matches {
   private gain = 0;
 
   /**
-   * The first `known` bytes of `all` are the base. `slots` comes from {@link newSlots}, and must not be in use elsewhere. `bitsOf` returns
+   * The first `known` bytes of `all` are the base. `slots` comes from {@link newMatchTable}, and must not be in use elsewhere. `bitsOf` returns
    * the cost of a range as literal bytes; the range may extend into the next section.
    */
   constructor(
@@ -73,7 +74,7 @@ export class Matches {
     this.gain = 0;
     this.offer(at, home, HOME_BITS);
     if (this.gain > 0 && this.length >= LONG) return true;
-    for (let i = 0; i < RECENTS; i++) {
+    for (let i = 0; i < RECENT_DISTANCES; i++) {
       this.offer(at, recents.at(i), RECENT_BITS[i] as number);
       if (this.gain > 0 && this.length >= LONG) return true;
     }

@@ -1,5 +1,5 @@
 /** Whether two lists have the same elements, by identity. */
-export function areSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+export function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((each, i) => each === b[i]);
 }
 
@@ -8,7 +8,8 @@ export class Memo<T> {
   private kept: { readonly inputs: readonly unknown[]; readonly value: T } | null = null;
 
   get(inputs: readonly unknown[], compute: () => T): T {
-    if (this.kept === null || !areSame(this.kept.inputs, inputs)) this.kept = { inputs, value: compute() };
+    if (this.kept === null || !haveSameItems(this.kept.inputs, inputs))
+      this.kept = { inputs, value: compute() };
     return this.kept.value;
   }
 }

@@ -1,6 +1,6 @@
-import { Shared } from './shared.ts';
+import { SharedAcrossCopies } from './shared.ts';
 import { NO_FIELDS } from './graph-tags.ts';
-import type { Fields, INTEGER_ARRAYS, Integers } from './graph-tags.ts';
+import type { Fields, INTEGER_ARRAYS, IntegerArray } from './graph-tags.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { Shape } from './shapes.ts';
@@ -42,7 +42,7 @@ export class ObjectReuse {
 
   /** Returns the fields of `value`, so that an object of another shape at the same position can reuse their contents. */
   fieldsOfOther(value: unknown): Readonly<Fields> {
-    return typeof value === 'object' && value !== null && !(value instanceof Shared)
+    return typeof value === 'object' && value !== null && !(value instanceof SharedAcrossCopies)
       ? (value as Fields)
       : NO_FIELDS;
   }
@@ -75,14 +75,14 @@ export class ObjectReuse {
    * Returns `value` for reuse if it is a typed array of this kind and length. A typed array cannot be frozen, so it belongs to one state:
    * its owner copies it.
    */
-  integers(value: unknown, kind: (typeof INTEGER_ARRAYS)[number], length: number): Integers | null {
+  integers(value: unknown, kind: (typeof INTEGER_ARRAYS)[number], length: number): IntegerArray | null {
     return value instanceof kind && value.length === length ? this.take(value) : null;
   }
 
   private take<T>(value: T): T | null {
     const mark = this.taken.get(value);
     if (mark === undefined) {
-      if (value instanceof Shared || this.common.has(value)) return null;
+      if (value instanceof SharedAcrossCopies || this.common.has(value)) return null;
       this.taken.set(value, { state: this.state });
     } else {
       if (mark.state === this.state) return null;

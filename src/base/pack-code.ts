@@ -5,18 +5,18 @@ import { PrefixCode } from './prefix-code.ts';
 const PLAIN = 16;
 const PLAIN_BITS = 4;
 const NUMBER_BITS = 30;
-export const NUMBERS = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
+export const NUMBER_SYMBOLS = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
 const BYTES = 256;
 /**
  * The distance symbols, in order: the same position of the base (home), the recent distances, elsewhere in the target, elsewhere in the
  * base.
  */
-export const HOME = 0;
-export const FIRST_RECENT = 1;
-export const RECENTS = 4;
-export const FIRST_OWN = FIRST_RECENT + RECENTS;
-export const FIRST_OF_BASE = FIRST_OWN + NUMBERS;
-const DISTANCES = FIRST_OF_BASE + NUMBERS;
+export const SAME_OFFSET_SYMBOL = 0;
+export const FIRST_RECENT_SYMBOL = 1;
+export const RECENT_DISTANCES = 4;
+export const FIRST_TARGET_SYMBOL = FIRST_RECENT_SYMBOL + RECENT_DISTANCES;
+export const FIRST_BASE_SYMBOL = FIRST_TARGET_SYMBOL + NUMBER_SYMBOLS;
+const DISTANCES = FIRST_BASE_SYMBOL + NUMBER_SYMBOLS;
 
 /** A section gets its own prefix code only if that saves more than this many bits per delta, because a code takes memory too. */
 const OWN_SAVES_BITS = 8;
@@ -42,7 +42,7 @@ export class PackCode {
   private readonly common: SectionCode;
   private readonly own: (SectionCode | undefined)[];
 
-  constructor(statistics: Statistics | null) {
+  constructor(statistics: SymbolStatistics | null) {
     const { differences, all, distance, sameSize, size, sections } = statistics ?? FIRST_GUESS;
     this.distance = new PrefixCode(distance);
     this.sameSize = new PrefixCode(sameSize);
@@ -71,13 +71,13 @@ interface Counts {
 }
 
 /** Symbol frequencies over several deltas, from which a `PackCode` is built. */
-export class Statistics {
+export class SymbolStatistics {
   differences = 0;
   readonly all = newCounts();
   readonly sections: Counts[] = [];
   readonly distance = new Uint32Array(DISTANCES);
-  readonly sameSize = new Uint32Array(NUMBERS);
-  readonly size = new Uint32Array(NUMBERS);
+  readonly sameSize = new Uint32Array(NUMBER_SYMBOLS);
+  readonly size = new Uint32Array(NUMBER_SYMBOLS);
 
   /** Returns the counts of one section. The caller must also count each symbol in `all`. */
   of(section: number): Counts {
@@ -86,7 +86,7 @@ export class Statistics {
   }
 }
 
-export function count(counts: Uint32Array, symbol: number): void {
+export function countSymbol(counts: Uint32Array, symbol: number): void {
   counts[symbol] = (counts[symbol] as number) + 1;
 }
 
@@ -103,7 +103,7 @@ export function extraBits(value: number): number {
   return value < PLAIN ? 0 : 30 - Math.clz32(value);
 }
 
-export function numberOf(symbol: number, from: BitReader): number {
+export function readNumber(symbol: number, from: BitReader): number {
   if (symbol < PLAIN) return symbol;
   const bits = PLAIN_BITS - 1 + ((symbol - PLAIN) >> 1);
   return ((2 | (symbol & 1)) << bits) | from.read(bits);
@@ -126,16 +126,16 @@ function codeOf(counts: Uint32Array, common: PrefixCode, savesBits: number): Pre
 
 function newCounts(): Counts {
   return {
-    fresh: new Uint32Array(NUMBERS),
-    length: new Uint32Array(NUMBERS),
+    fresh: new Uint32Array(NUMBER_SYMBOLS),
+    length: new Uint32Array(NUMBER_SYMBOLS),
     bytes: new Uint32Array(BYTES),
     steps: new Uint32Array(BYTES),
   };
 }
 
 /** The frequencies assumed before any delta was seen: small numbers are more frequent, and bytes are uniform. */
-function firstGuess(): Statistics {
-  const guess = new Statistics();
+function firstGuess(): SymbolStatistics {
+  const guess = new SymbolStatistics();
   const { all, distance, sameSize, size } = guess;
   for (const counts of [all.fresh, all.length, distance, sameSize, size])
     for (let symbol = 0; symbol < counts.length; symbol++)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ByteReader, ByteWriter } from './bytes.ts';
-import { Packer, unpack } from './pack.ts';
+import { DeltaPacker, unpack } from './pack.ts';
 import { Rng } from './rng.ts';
 import { ScratchBuffer } from './scratch-buffer.ts';
 import type { Sections } from './sections.ts';
@@ -51,7 +51,7 @@ function counted(start: Uint8Array, at: number): Sections {
 test('what was packed comes back, whatever the base is', () => {
   const rng = Rng.fromSeed(11);
   const room = new ScratchBuffer();
-  const packer = new Packer();
+  const packer = new DeltaPacker();
   const bases = [new Uint8Array(0), noise(rng, 3, 256), noise(rng, 5_000, 256), noise(rng, 3_000, 3)];
   for (let i = 0; i < 300; i++) {
     const base = cut(bases[rng.below(bases.length)] as Uint8Array, rng);
@@ -80,7 +80,7 @@ test('a small difference takes little, and so does what repeats itself', () => {
 });
 
 test('what comes again and again in a section is learnt', () => {
-  const packer = new Packer();
+  const packer = new DeltaPacker();
   const start = noise(Rng.fromSeed(13), 300, 256);
   const sizes = Array.from(
     { length: 20 },
@@ -91,5 +91,5 @@ test('what comes again and again in a section is learnt', () => {
 });
 
 function sizeOf(target: Sections, base: Sections): number {
-  return new Packer().pack(target, base).bytes.length;
+  return new DeltaPacker().pack(target, base).bytes.length;
 }

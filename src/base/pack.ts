@@ -1,25 +1,25 @@
 import { assert } from './assert.ts';
 import { BitReader, BitWriter } from './bits.ts';
-import { signedOf, unsignedOf } from './bytes.ts';
-import { Matches, newSlots, RecentDistances } from './matches.ts';
+import { zigzagDecode, zigzagEncode } from './bytes.ts';
+import { MatchFinder, newMatchTable, RecentDistances } from './matches.ts';
 import {
-  count,
+  countSymbol,
   extraBits,
-  FIRST_OF_BASE,
-  FIRST_OWN,
-  FIRST_RECENT,
-  HOME,
-  numberOf,
+  FIRST_BASE_SYMBOL,
+  FIRST_TARGET_SYMBOL,
+  FIRST_RECENT_SYMBOL,
+  SAME_OFFSET_SYMBOL,
+  readNumber,
   PackCode,
-  RECENTS,
-  Statistics,
+  RECENT_DISTANCES,
+  SymbolStatistics,
   symbolOf,
 } from './pack-code.ts';
 import type { SectionCode } from './pack-code.ts';
 import type { PrefixCode } from './prefix-code.ts';
 import { ScratchBuffer } from './scratch-buffer.ts';
 import type { Sections } from './sections.ts';
-import { startOf } from './sections.ts';
+import { sectionStart } from './sections.ts';
 
 /**
  * The packer first builds a code after this many deltas, and again each time the count has grown `LEARN_AGAIN`-fold. It learns from the
@@ -27,11 +27,11 @@ import { startOf } from './sections.ts';
  */
 const LEARN_FIRST = 16;
 const LEARN_AGAIN = 8;
-const SLOTS = newSlots();
+const SLOTS = newMatchTable();
 const PACKED = new ScratchBuffer();
 
 /** A compressed delta, and the code needed to decode it. */
-export interface Packed {
+export interface PackedDelta {
   readonly bytes: Uint8Array;
   readonly code: PackCode;
 }
@@ -70,13 +70,13 @@ interface Visitor {
  *
  * The inputs of one packer are similar, so it learns each section's symbol frequencies, and no delta has to carry a code table.
  */
-export class Packer {
+export class DeltaPacker {
   private code = new PackCode(null);
-  private statistics: Statistics | null = null;
+  private statistics: SymbolStatistics | null = null;
   private count = 0;
   private learnAt = LEARN_FIRST;
 
-  pack(target: Sections, base: Sections): Packed {
+  pack(target: Sections, base: Sections): PackedDelta {
     const { code } = this;
     const plan = planOf(target, base, code);
     const out = new BitWriter();
@@ -89,7 +89,7 @@ export class Packer {
   private learn(plan: Plan, target: Sections, base: Sections): void {
     this.count++;
     if (this.count > this.learnAt / 2) {
-      this.statistics ??= new Statistics();
+      this.statistics ??= new SymbolStatistics();
       this.statistics.differences++;
       visit(plan, target, base, counterOf(this.statistics));
     }
@@ -119,34 +119,34 @@ function writerOf(code: PackCode, out: BitWriter): Visitor {
   };
 }
 
-function counterOf(statistics: Statistics): Visitor {
+function counterOf(statistics: SymbolStatistics): Visitor {
   const { all, size, sameSize, distance } = statistics;
   return {
-    size: (value) => count(size, symbolOf(value)),
-    sameSize: (value) => count(sameSize, symbolOf(value)),
-    distance: (others, value) => count(distance, others + symbolOf(value)),
+    size: (value) => countSymbol(size, symbolOf(value)),
+    sameSize: (value) => countSymbol(sameSize, symbolOf(value)),
+    distance: (others, value) => countSymbol(distance, others + symbolOf(value)),
     fresh: (section, value) => {
-      count(all.fresh, symbolOf(value));
-      count(statistics.of(section).fresh, symbolOf(value));
+      countSymbol(all.fresh, symbolOf(value));
+      countSymbol(statistics.of(section).fresh, symbolOf(value));
     },
     length: (section, value) => {
-      count(all.length, symbolOf(value));
-      count(statistics.of(section).length, symbolOf(value));
+      countSymbol(all.length, symbolOf(value));
+      countSymbol(statistics.of(section).length, symbolOf(value));
     },
     byte: (section, byte, step) => {
       const own = statistics.of(section);
-      count(all.bytes, byte);
-      count(own.bytes, byte);
-      count(own.steps, step);
+      countSymbol(all.bytes, byte);
+      countSymbol(own.bytes, byte);
+      countSymbol(own.steps, step);
     },
   };
 }
 
 /**
- * Decodes the target of {@link Packer.pack}, given the same base. The result is valid until `room` is used again. The base may itself be in
+ * Decodes the target of {@link DeltaPacker.pack}, given the same base. The result is valid until `room` is used again. The base may itself be in
  * `room`.
  */
-export function unpack({ bytes, code }: Packed, base: Sections, room: ScratchBuffer): Sections {
+export function unpack({ bytes, code }: PackedDelta, base: Sections, room: ScratchBuffer): Sections {
   const from = new BitReader(bytes);
   const start = base.bytes.length;
   const all = room.begin(base.bytes, from.read(30));
@@ -156,7 +156,7 @@ export function unpack({ bytes, code }: Packed, base: Sections, room: ScratchBuf
   let at = start;
   for (;;) {
     places.goTo(at - start);
-    const copyAt = at + numberOf(places.code.fresh.read(from), from);
+    const copyAt = at + readNumber(places.code.fresh.read(from), from);
     assert(copyAt <= all.length, 'more bytes than the whole has');
     while (at < copyAt) {
       places.goTo(at - start);
@@ -166,7 +166,7 @@ export function unpack({ bytes, code }: Packed, base: Sections, room: ScratchBuf
     }
     if (at === all.length) return { bytes: all.subarray(start), ends };
     places.goTo(at - start);
-    const length = numberOf(places.code.length.read(from), from);
+    const length = readNumber(places.code.length.read(from), from);
     const distance = readDistance(from, code, places.home, recents);
     recents.use(distance);
     assert(distance > 0 && distance <= at && at + length <= all.length, 'a piece lies outside of the whole');
@@ -177,10 +177,10 @@ export function unpack({ bytes, code }: Packed, base: Sections, room: ScratchBuf
 
 function readDistance(from: BitReader, code: PackCode, home: number, recents: RecentDistances): number {
   const symbol = code.distance.read(from);
-  if (symbol === HOME) return home;
-  if (symbol < FIRST_OWN) return recents.at(symbol - FIRST_RECENT);
-  if (symbol < FIRST_OF_BASE) return numberOf(symbol - FIRST_OWN, from);
-  return home + signedOf(numberOf(symbol - FIRST_OF_BASE, from));
+  if (symbol === SAME_OFFSET_SYMBOL) return home;
+  if (symbol < FIRST_TARGET_SYMBOL) return recents.at(symbol - FIRST_RECENT_SYMBOL);
+  if (symbol < FIRST_BASE_SYMBOL) return readNumber(symbol - FIRST_TARGET_SYMBOL, from);
+  return home + zigzagDecode(readNumber(symbol - FIRST_BASE_SYMBOL, from));
 }
 
 /**
@@ -229,7 +229,7 @@ class Places {
     this.end = ends[this.section] as number;
     this.code = this.codes.of(this.section);
     const begin = this.section === 0 ? 0 : (ends[this.section - 1] as number);
-    this.home = this.start + begin - startOf(base, this.section);
+    this.home = this.start + begin - sectionStart(base, this.section);
   }
 }
 
@@ -239,7 +239,7 @@ function planOf(target: Sections, base: Sections, code: PackCode): Plan {
   const all = PACKED.begin(base.bytes, target.bytes.length);
   all.set(target.bytes, start);
   const places = new Places(base, target.ends, code);
-  const matches = new Matches(all, start, SLOTS, (from, to) => places.bitsOf(all, from, to));
+  const matches = new MatchFinder(all, start, SLOTS, (from, to) => places.bitsOf(all, from, to));
   const recents = new RecentDistances();
   const pieces: Piece[] = [];
   let pending = start;
@@ -282,10 +282,10 @@ function visit({ pieces, all, code }: Plan, target: Sections, base: Sections, vi
     const { section, home } = places;
     visitor.length(section, length);
     const recent = recents.find(distance);
-    if (distance === home) visitor.distance(HOME, 0);
-    else if (recent < RECENTS) visitor.distance(FIRST_RECENT + recent, 0);
-    else if (distance <= at) visitor.distance(FIRST_OWN, distance);
-    else visitor.distance(FIRST_OF_BASE, unsignedOf(distance - home));
+    if (distance === home) visitor.distance(SAME_OFFSET_SYMBOL, 0);
+    else if (recent < RECENT_DISTANCES) visitor.distance(FIRST_RECENT_SYMBOL + recent, 0);
+    else if (distance <= at) visitor.distance(FIRST_TARGET_SYMBOL, distance);
+    else visitor.distance(FIRST_BASE_SYMBOL, zigzagEncode(distance - home));
     recents.use(distance);
     at += length;
   }
@@ -302,7 +302,7 @@ function visitEnds(target: Sections, base: Sections, visitor: Visitor): void {
       same++;
     } else {
       visitor.sameSize(same);
-      visitor.size(unsignedOf(more));
+      visitor.size(zigzagEncode(more));
       same = 0;
     }
   }
@@ -310,16 +310,16 @@ function visitEnds(target: Sections, base: Sections, visitor: Visitor): void {
 }
 
 function readEnds(from: BitReader, code: PackCode, base: Sections): number[] {
-  const sections = numberOf(code.size.read(from), from);
+  const sections = readNumber(code.size.read(from), from);
   const ends: number[] = [];
   let end = 0;
   for (;;) {
-    for (let same = numberOf(code.sameSize.read(from), from); same > 0; same--) {
+    for (let same = readNumber(code.sameSize.read(from), from); same > 0; same--) {
       end += sizeOf(base, ends.length);
       ends.push(end);
     }
     if (ends.length >= sections) return ends;
-    const more = signedOf(numberOf(code.size.read(from), from));
+    const more = zigzagDecode(readNumber(code.size.read(from), from));
     end += sizeOf(base, ends.length) + more;
     ends.push(end);
   }
@@ -327,7 +327,7 @@ function readEnds(from: BitReader, code: PackCode, base: Sections): number[] {
 
 function sizeOf(of: Sections, section: number): number {
   const end = of.ends[section];
-  return end === undefined ? 0 : end - startOf(of, section);
+  return end === undefined ? 0 : end - sectionStart(of, section);
 }
 
 /** Copies `length` bytes from `distance` back. Goes byte by byte if the copy is short or overlaps its source. */

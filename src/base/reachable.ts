@@ -1,6 +1,6 @@
-import { Shared } from './shared.ts';
+import { SharedAcrossCopies } from './shared.ts';
 
-/** Returns every object and function that is reachable from `root`, without looking inside `Shared` objects. */
+/** Returns every object and function that is reachable from `root`, without looking inside `SharedAcrossCopies` objects. */
 export function reachable(root: object): Set<unknown> {
   const found = new Set<unknown>();
   const waiting: unknown[] = [root];
@@ -9,7 +9,8 @@ export function reachable(root: object): Set<unknown> {
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null || found.has(value))
       continue;
     found.add(value);
-    if (value instanceof Shared || typeof value === 'function' || ArrayBuffer.isView(value)) continue;
+    if (value instanceof SharedAcrossCopies || typeof value === 'function' || ArrayBuffer.isView(value))
+      continue;
     if (value instanceof Map) for (const [key, held] of value) waiting.push(key, held);
     else if (value instanceof Set) for (const held of value) waiting.push(held);
     else waiting.push(...Object.values(value));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Records } from './record-list.ts';
+import type { RecordStorage } from './record-list.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 
@@ -8,7 +8,7 @@ interface Item {
 }
 
 /** A record store for tests. It keeps items by id, returns an equal copy on each read, and counts the reads. */
-class Shelf implements Records {
+class Shelf implements RecordStorage {
   readonly all: Item[] = [];
   asked = 0;
 

@@ -1,7 +1,7 @@
 import { assert } from './assert.ts';
 
 /** A store for immutable objects (records) of several kinds, kept apart from the serialised states that refer to them. */
-export interface Records {
+export interface RecordStorage {
   /** Stores a record and returns its id. */
   add(record: object, kind: number): number;
   /** Returns the record with this id, or a proxy whose fields read the same. */
@@ -9,11 +9,11 @@ export interface Records {
   /** Returns the record with this id as a plain object. */
   read(id: number): object;
   /** Returns the id and kind of an object that `get` returned; null for any other object. */
-  find(object: object): Kept | null;
+  find(object: object): RecordRef | null;
 }
 
 /** The id and kind under which a record is stored. */
-export interface Kept {
+export interface RecordRef {
   readonly id: number;
   readonly kind: number;
 }
@@ -36,7 +36,7 @@ export class RecordList<T extends object> {
   /** True while the arrays are shared with a clone, and must be copied before a write. */
   private shared = false;
   /** The record store that `ids` refer to. */
-  private keeper: Records | null = null;
+  private keeper: RecordStorage | null = null;
   /** The record kind of all the list's items. */
   kind = -1;
 
@@ -98,7 +98,7 @@ export class RecordList<T extends object> {
   }
 
   /** Gives every item an id in the record store `keeper`. `find` supplies the ids that are missing. */
-  number(keeper: Records, find: (item: T) => Kept): void {
+  number(keeper: RecordStorage, find: (item: T) => RecordRef): void {
     if (this.keeper !== keeper) this.copyFrom(this.head, keeper);
     const { items, ids } = this;
     for (let at = ids.length; at < items.length; at++) {
@@ -115,7 +115,7 @@ export class RecordList<T extends object> {
   }
 
   /** Resets the list to hold `count` records of the store `keeper`. The caller then sets each id with {@link setNumber}. */
-  become(keeper: Records, kind: number, count: number): void {
+  become(keeper: RecordStorage, kind: number, count: number): void {
     if (this.shared) {
       this.items = [];
       this.ids = [];

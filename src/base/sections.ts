@@ -12,7 +12,7 @@ export function oneSection(bytes: Uint8Array): Sections {
 }
 
 /** Returns the offset at which a section begins. A missing section begins at the end of the bytes. */
-export function startOf({ bytes, ends }: Sections, section: number): number {
+export function sectionStart({ bytes, ends }: Sections, section: number): number {
   if (section === 0) return 0;
   return ends[section - 1] ?? bytes.length;
 }

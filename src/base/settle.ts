@@ -2,8 +2,8 @@
  * An object whose layout depends on its history normalises that layout before it is serialised. Two nearly equal states then have
  * nearly equal bytes. Its contents must not change.
  */
-export const SETTLE = Symbol('settle');
+export const NORMALISE = Symbol('settle');
 
-export interface Settling {
-  [SETTLE](): void;
+export interface Normalisable {
+  [NORMALISE](): void;
 }

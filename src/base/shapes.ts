@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
 import { Column } from './column.ts';
-import { SETTLE } from './settle.ts';
+import { NORMALISE } from './settle.ts';
 
 /** The layout shared by all objects that have the same class and the same fields. */
 export interface Shape {
@@ -61,7 +61,7 @@ export class Shapes {
         keys,
         columns: keys.map(() => new Column(this.columns)),
         record: this.kinds.indexOf(keys.join()),
-        settles: SETTLE in object,
+        settles: NORMALISE in object,
         isFixed: proto === Object.prototype || Object.isFrozen(object),
       };
       this.all.push(step.shape);

@@ -1,8 +1,8 @@
 import { samePlain } from './same.ts';
-import { Shared } from './shared.ts';
+import { SharedAcrossCopies } from './shared.ts';
 
 /** The backing list of a `SharedLog`, shared by all its clones. */
-class Appended<T> extends Shared {
+class Appended<T> extends SharedAcrossCopies {
   constructor(readonly entries: T[]) {
     super();
   }

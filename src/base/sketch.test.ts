@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Sketch } from './sketch.ts';
+import { QuantileSketch } from './sketch.ts';
 
-function sketchOf(values: readonly number[]): Sketch {
-  const sketch = new Sketch();
+function sketchOf(values: readonly number[]): QuantileSketch {
+  const sketch = new QuantileSketch();
   for (const value of values) sketch.add(value);
   return sketch;
 }
@@ -39,7 +39,7 @@ test('merging two is the same as adding everything to one', () => {
 });
 
 test('an empty one has no quantile; a negative value counts as 0, and a large one is not capped', () => {
-  expect(new Sketch().quantile(50)).toBeNull();
+  expect(new QuantileSketch().quantile(50)).toBeNull();
   expect(sketchOf([-5]).quantile(50)).toBe(0);
   expect(sketchOf([1e12]).max).toBe(1e12);
 });

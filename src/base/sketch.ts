@@ -7,7 +7,7 @@ const WORD = 0x100000000;
  * A compact histogram for the quantiles of many integers. Its bins grow with the value, so that a quantile is off by at most 1/128. It uses
  * only integer arithmetic, so every JavaScript engine finds the same bins.
  */
-export class Sketch {
+export class QuantileSketch {
   private bins = new Map<number, number>();
   count = 0;
   /** The exact maximum; 0 while the sketch is empty. */
@@ -29,7 +29,7 @@ export class Sketch {
     if (v > this.max) this.max = v;
   }
 
-  merge(other: Sketch): void {
+  merge(other: QuantileSketch): void {
     for (const [bin, count] of other.bins) this.bins.set(bin, (this.bins.get(bin) ?? 0) + count);
     this.count += other.count;
     this.sum += other.sum;
@@ -48,8 +48,8 @@ export class Sketch {
     return this.max;
   }
 
-  clone(): Sketch {
-    const copy = new Sketch();
+  clone(): QuantileSketch {
+    const copy = new QuantileSketch();
     copy.bins = new Map(this.bins);
     copy.count = this.count;
     copy.sum = this.sum;

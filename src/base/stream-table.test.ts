@@ -3,7 +3,7 @@ import { GraphCodec } from './graph-codec.ts';
 import { Rng } from './rng.ts';
 import type { Sections } from './sections.ts';
 import { NO_SECTIONS } from './sections.ts';
-import { StreamTable } from './stream-table.ts';
+import { RngStreamTable } from './stream-table.ts';
 
 const NO_RECORDS = { add: () => 0, get: () => ({}), read: () => ({}), find: () => null };
 
@@ -13,14 +13,14 @@ test('streams come back as they stood, in new objects and in those of a state th
   const state = Array.from({ length: 400 }, (_, i) => Rng.fromSeed(1).fork(`stream ${i}`));
   const kept: {
     readonly bytes: Sections;
-    readonly table: StreamTable;
+    readonly table: RngStreamTable;
     readonly next: readonly number[];
   }[] = [];
-  let table = new StreamTable();
+  let table = new RngStreamTable();
   for (let i = 0; i < 60; i++) {
     if (i % 16 === 15) {
       table.close();
-      table = new StreamTable();
+      table = new RngStreamTable();
     }
     for (let draws = choice.below(300); draws > 0; draws--) state[choice.below(state.length)]?.next();
     // Replace one random stream with a new one.
@@ -43,7 +43,7 @@ test('a stream that went back is noticed, and so is a table that is closed', () 
   const before = new Int32Array(4);
   stream.save(before, 0);
   stream.next();
-  const table = new StreamTable();
+  const table = new RngStreamTable();
   codec.write([stream], table);
   stream.restore(before, 0, 0);
   expect(() => codec.write([stream], table)).toThrow(/stands before where it was saved/);

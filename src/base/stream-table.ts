@@ -8,7 +8,7 @@ const STREAMS_MIN = 256;
  * A snapshot of the random streams at one moment. A state written soon afterwards stores only each stream's number of draws since, in a
  * byte or two. The stream's own words would add twelve incompressible bytes per stream to every state.
  */
-export class StreamTable {
+export class RngStreamTable {
   private words = new Int32Array(STREAMS_MIN * RNG_WORDS);
   private count = 0;
   /** Each stream's index in the table. Null once the table is closed for writing. */

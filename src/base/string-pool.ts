@@ -1,7 +1,7 @@
 import { must } from './assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
-import { isWideText, readLetters, writeLetters } from './letters.ts';
-import { Shared } from './shared.ts';
+import { isWideText, readChars, writeChars } from './letters.ts';
+import { SharedAcrossCopies } from './shared.ts';
 
 export const STRINGS_PER_PAGE = 1_024;
 /** The number of pages that stay uncompressed. Recent strings are read most often, and are added again by every other holder. */
@@ -48,7 +48,7 @@ export class StringPage {
 }
 
 /** The page and index at which the pool has stored a string. */
-interface Found {
+interface StringLocation {
   readonly page: StringPage;
   readonly place: number;
 }
@@ -59,13 +59,13 @@ interface Found {
  *     add ──▶ page  page  page  page ┊ packed: kept alive only by references to them
  *             ◀────── open ────────▶
  */
-export class StringPool extends Shared {
+export class StringPool extends SharedAcrossCopies {
   /** The uncompressed pages, oldest first. */
   private readonly open: StringPage[] = [new StringPage()];
-  private readonly known = new Map<string, Found>();
+  private readonly known = new Map<string, StringLocation>();
 
   /** Adds a string unless an open page already has it, and returns its page and index. */
-  add(text: string): Found {
+  add(text: string): StringLocation {
     const known = this.known.get(text);
     if (known !== undefined) return known;
     const page = this.newest();
@@ -97,11 +97,11 @@ function writeText(text: string, out: ByteWriter): void {
   for (let at = 0; at < text.length;) {
     const run = nextRun(text, at);
     out.varint(run.start - at);
-    writeLetters(text, at, run.start, isWide, out);
+    writeChars(text, at, run.start, isWide, out);
     at = run.end;
     if (run.start === run.end) return;
     out.varint(run.end - run.start);
-    writeLetters(text, run.start, run.start + 1, isWide, out);
+    writeChars(text, run.start, run.start + 1, isWide, out);
   }
 }
 
@@ -123,11 +123,11 @@ function readText(from: ByteReader): string {
   let text = '';
   while (left > 0) {
     const plain = from.varint();
-    text += readLetters(from, plain, isWide);
+    text += readChars(from, plain, isWide);
     left -= plain;
     if (left === 0) break;
     const run = from.varint();
-    text += readLetters(from, 1, isWide).repeat(run);
+    text += readChars(from, 1, isWide).repeat(run);
     left -= run;
   }
   return text;

@@ -8,7 +8,7 @@ const WORD_MAX = 24;
 const WORDS_MAX = 60_000;
 
 /** The tables of shapes, interned strings and shared objects that serialised states refer to by id. The ids are the same in all states. */
-export class Vocabulary {
+export class InternTables {
   readonly shapes: Shapes;
   /** The column that holds a state's root value. */
   readonly root: Column;

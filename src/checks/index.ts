@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { Basis } from './basis/basis.ts';
+import { SharedCheckState } from './basis/basis.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS } from './common.ts';
 import { TXN_CHECKS } from './txn/index.ts';
@@ -7,17 +7,17 @@ import { safeTsSound } from './txn/safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
-export { Basis } from './basis/basis.ts';
+export { SharedCheckState } from './basis/basis.ts';
 export { NumberChunks } from './basis/chunks.ts';
-export type { ByRegion, RegionRows } from './basis/region-rows.ts';
+export type { RegionColumn, RegionStateTable } from './basis/region-rows.ts';
 export type { KeyTable } from './basis/key-table.ts';
 export type {
-  Arrival,
+  TargetBacklog,
   Check,
   CheckInfo,
   CheckSpec,
-  Comparison,
-  Report,
+  KeyComparison,
+  ReportViolation,
   TargetComparison,
   Violation,
 } from './check.ts';
@@ -45,6 +45,6 @@ export function checksNamed(ids: readonly string[]): readonly CheckSpec[] {
 }
 
 /** Fresh checks for one run, all or those named, in the order of {@link CHECKS}. Ids must exist. */
-export function createChecks(ids?: readonly string[], basis = new Basis()): Check[] {
+export function createChecks(ids?: readonly string[], basis = new SharedCheckState()): Check[] {
   return (ids === undefined ? CHECKS : checksNamed(ids)).map((spec) => spec.create(basis));
 }

@@ -1,4 +1,4 @@
-import type { CheckInfo, CheckSpec, RecordFor, Report } from './check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from './check.ts';
 import { CheckBase } from './check.ts';
 
 const COMMON = {
@@ -33,7 +33,7 @@ class Recovers extends CheckBase {
     super(info);
   }
 
-  observe(record: RecordFor<typeof NOT_DRAINED>, report: Report): void {
+  observe(record: CheckedRecord<typeof NOT_DRAINED>, report: ReportViolation): void {
     const { event } = record;
     if (COMMON.kinds.includes(event.kind)) this.evaluations++;
     if (event.kind === 'run.stuck' && event.says[0].startsWith(this.id))

@@ -4,14 +4,14 @@ import type { EventOf, RegionChange, TraceEvent, TraceRecord } from '../model/tr
 import type { Ts } from '../model/ts.ts';
 import type { Failure } from '../model/words/clients.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
-import { Basis } from './basis/basis.ts';
+import { formatStatement } from '../model/words/statement.ts';
+import { SharedCheckState } from './basis/basis.ts';
 import type { Check, CheckSpec, Violation } from './check.ts';
 
 /** Optional fields that override the defaults of a proposed write. */
 type Details = Omit<Partial<EventOf<'raw.proposed'>>, 'ts'>;
 
-/** Builds a trace by hand, for tests of the checks. Each event is a queue item of its own, except inside `atOnce`. */
+/** Builds a trace by hand, for tests of the checks. Each event is a queue item of its own, except inside `runToCompletion`. */
 export class TraceBuilder {
   readonly records: TraceRecord[] = [];
   private item = 0;
@@ -422,7 +422,7 @@ export class TraceBuilder {
   }
 }
 
-export interface Verdict {
+export interface CheckResult {
   readonly violations: readonly Violation[];
   readonly words: readonly string[];
   readonly evaluations: number;
@@ -433,7 +433,11 @@ export interface Verdict {
  * Runs a check over the trace and one more record, which ends the last queue item. Also clones the check along the way, and throws unless
  * both clone and original reach the same result as the straight run.
  */
-export function judge(spec: CheckSpec, trace: TraceBuilder, newBasis = () => new Basis()): Verdict {
+export function runCheck(
+  spec: CheckSpec,
+  trace: TraceBuilder,
+  newBasis = () => new SharedCheckState(),
+): CheckResult {
   const records = [...trace.records, endOf(trace)];
   const straight = fold(spec.create(newBasis()), records);
   for (const part of [0, 1, 2]) {
@@ -457,12 +461,16 @@ export function judge(spec: CheckSpec, trace: TraceBuilder, newBasis = () => new
   return straight;
 }
 
-function fold(check: Check, records: readonly TraceRecord[], earlier: readonly Violation[] = []): Verdict {
+function fold(
+  check: Check,
+  records: readonly TraceRecord[],
+  earlier: readonly Violation[] = [],
+): CheckResult {
   const violations = earlier.slice();
   for (const record of records) check.observe(record, (found) => violations.push(found));
   return {
     violations,
-    words: violations.map(({ says }) => put(says, english)),
+    words: violations.map(({ says }) => formatStatement(says, english)),
     evaluations: check.evaluations,
     check,
   };

@@ -7,17 +7,17 @@ import { EXIT_BAD_INPUT, EXIT_FAILED, EXIT_OK, parseCommand } from './command.ts
 import { commandNamed } from './commands.ts';
 import { commandHelp, helpText } from './help.ts';
 import type { Io } from './io.ts';
-import { OutputError, printableIo } from './io.ts';
-import type { Parts } from './parts.ts';
-import { loadSource } from './source.ts';
+import { OutputError, sanitizedIo } from './io.ts';
+import type { CliDependencies } from './parts.ts';
+import { loadScenario } from './source.ts';
 import { version } from './version.ts';
 
 /**
  * Runs the command line `argv` and returns the exit code. Bad input prints one line on stderr; only a bug in Raftide itself prints a stack
  * trace.
  */
-export async function runCli(argv: readonly string[], machine: Io, parts: Parts): Promise<number> {
-  const io = printableIo(machine);
+export async function runCli(argv: readonly string[], machine: Io, parts: CliDependencies): Promise<number> {
+  const io = sanitizedIo(machine);
   try {
     return await dispatch(argv, io, parts);
   } catch (error) {
@@ -26,7 +26,7 @@ export async function runCli(argv: readonly string[], machine: Io, parts: Parts)
   }
 }
 
-async function dispatch(argv: readonly string[], io: Io, parts: Parts): Promise<number> {
+async function dispatch(argv: readonly string[], io: Io, parts: CliDependencies): Promise<number> {
   const [name, ...rest] = argv;
   if (name === undefined) return bad(io, 'a command is missing; try help');
   if (name === '--version') return print(io, `${version()}\n`);
@@ -69,7 +69,7 @@ async function bug(error: unknown, name: string, args: Args, io: Io): Promise<nu
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
   io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
-  const source = args.positional[0] === undefined ? null : await loadSource(args.positional[0], args, io);
+  const source = args.positional[0] === undefined ? null : await loadScenario(args.positional[0], args, io);
   const link =
     source !== null && source.ok
       ? await writeAddress(runAddress(source.value.scenario, source.value.viewpoint))

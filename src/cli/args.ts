@@ -13,7 +13,7 @@ export interface Flag {
   readonly about: HelpText;
 }
 
-export type FlagSpec = Readonly<Record<string, Flag>>;
+export type FlagsByName = Readonly<Record<string, Flag>>;
 
 export interface Args {
   readonly positional: readonly string[];
@@ -24,7 +24,7 @@ export interface Args {
 }
 
 /** Parses `word… --flag value --flag=value`. Everything after `--` is a positional argument. */
-export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args> {
+export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Args> {
   const positional: string[] = [];
   const given = new Map<string, string[]>();
   for (let i = 0; i < argv.length; i++) {
@@ -77,14 +77,14 @@ export function withoutFlag(args: Args, hidden: string): Args {
  * True if the command line asks for help. `--help` counts anywhere; `-h` does not as a flag's value or after `--`, where it may name a
  * file.
  */
-export function asksForHelp(argv: readonly string[], flags: FlagSpec): boolean {
+export function asksForHelp(argv: readonly string[], flags: FlagsByName): boolean {
   if (argv.includes('--help')) return true;
   const at = argv.findIndex((word, i) => word === '-h' && flags[argv[i - 1] ?? '']?.value === undefined);
   return at >= 0 && !argv.slice(0, at).includes('--');
 }
 
 /** Turns those of `flags` that were given back into command-line arguments. */
-export function flagWords(args: Args, flags: readonly string[]): string[] {
+export function flagsToArgv(args: Args, flags: readonly string[]): string[] {
   return flags
     .filter((flag) => args.has(flag))
     .flatMap((flag) =>

@@ -10,7 +10,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { RAFT_BENCHES } from './bench/raft.ts';
-import { printOf } from './print.ts';
+import { linkFingerprintOf } from './print.ts';
 import { cli } from './testing.ts';
 
 describe('lists', () => {
@@ -309,7 +309,7 @@ describe('a link that another model was made with', () => {
   const sent = { ...other, seed: 3 };
 
   test('is said when it is run, with the moment; only when the run is the one of the link', async () => {
-    const print = printOf(other, 1_000_000, { createEngine });
+    const print = linkFingerprintOf(other, 1_000_000, { createEngine });
     const encoded = await encodeLink(sent, { at: 1_000_000, selection: null }, print);
     const link = encoded.ok ? encoded.value : encoded.error;
     const opened = await cli(['open', link, '--until', '2s'], { real: true });

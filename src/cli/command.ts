@@ -1,16 +1,16 @@
 import type { Result } from '../base/result.ts';
 import { fail } from '../base/result.ts';
-import type { Args, FlagSpec, HelpText } from './args.ts';
+import type { Args, FlagsByName, HelpText } from './args.ts';
 import { readArgs } from './args.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
 export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_BAD_INPUT = 2;
 
 /** The definition of one CLI command. The parser and the help both read it, so they cannot disagree about a flag. */
-export interface Command {
+export interface CliCommand {
   readonly name: string;
   /** The command's one-line description in the list of commands. */
   readonly summary: HelpText;
@@ -21,28 +21,28 @@ export interface Command {
   readonly arguments: Readonly<Record<string, HelpText>>;
   /** The least and the most positional arguments that the command takes. */
   readonly words: readonly [number, number];
-  readonly flags: FlagSpec;
+  readonly flags: FlagsByName;
   /** An example invocation, as typed in a shell after `raftide`. */
   readonly example: string;
-  run(args: Args, io: Io, parts: Parts): number | Result<number> | Promise<number | Result<number>>;
+  run(args: Args, io: Io, parts: CliDependencies): number | Result<number> | Promise<number | Result<number>>;
 }
 
 /** The usage fields of a command that takes only flags. */
 export const NO_ARGUMENTS = { usage: [''], arguments: {}, words: [0, 0] } as const;
 
 /** Returns a command's usage lines, each beginning with its name. */
-export function formsOf({ name, usage }: Command): string[] {
+export function usageLinesOf({ name, usage }: CliCommand): string[] {
   return usage.map((form) => `${name} ${form}`.trimEnd());
 }
 
 /** Parses the arguments after a command's name, and checks their number. */
-export function parseCommand(command: Command, argv: readonly string[]): Result<Args> {
+export function parseCommand(command: CliCommand, argv: readonly string[]): Result<Args> {
   const { name, flags, words } = command;
   const args = readArgs(argv, flags);
   if (!args.ok) return fail(`${name}: ${args.error}`);
   const { positional } = args.value;
   const [least, most] = words;
-  const usage = `usage: ${formsOf(command).join(' | ')}; try help ${name}`;
+  const usage = `usage: ${usageLinesOf(command).join(' | ')}; try help ${name}`;
   if (positional.length < least) return fail(`${name}: something is missing; ${usage}`);
   if (positional.length > most)
     return fail(`${name}: too much: ${JSON.stringify(positional.at(-1))}; ${usage}`);

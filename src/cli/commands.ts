@@ -1,53 +1,60 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import { BENCH } from './bench/bench.ts';
-import type { Command } from './command.ts';
-import { COMPARE } from './compare.ts';
-import { EXHIBIT } from './exhibit.ts';
-import { HUNT } from './hunt/hunt.ts';
-import { IMPORT } from './import.ts';
-import { INSPECT } from './inspect.ts';
-import { LIST_ACTIONS, LIST_CHECKS, LIST_FAULTS, LIST_RULES, LIST_STORIES, SCHEMA } from './lists.ts';
-import { RAFT_FUZZ } from './raft-fuzz.ts';
-import { RAFT_INTERACTION } from './raft-interaction.ts';
-import { OPEN, RUN } from './run.ts';
-import { SERVE } from './serve-page.ts';
-import { SHOW } from './show.ts';
-import { SWEEP } from './sweep/sweep.ts';
-import { TRACE } from './trace.ts';
+import { BENCH_COMMAND } from './bench/bench.ts';
+import type { CliCommand } from './command.ts';
+import { COMPARE_COMMAND } from './compare.ts';
+import { EXHIBIT_COMMAND } from './exhibit.ts';
+import { HUNT_COMMAND } from './hunt/hunt.ts';
+import { IMPORT_COMMAND } from './import.ts';
+import { INSPECT_COMMAND } from './inspect.ts';
+import {
+  LIST_ACTIONS_COMMAND,
+  LIST_CHECKS_COMMAND,
+  LIST_FAULTS_COMMAND,
+  LIST_RULES_COMMAND,
+  LIST_STORIES_COMMAND,
+  SCHEMA_COMMAND,
+} from './lists.ts';
+import { RAFT_FUZZ_COMMAND } from './raft-fuzz.ts';
+import { RAFT_INTERACTION_COMMAND } from './raft-interaction.ts';
+import { OPEN_COMMAND, RUN_COMMAND } from './run.ts';
+import { SERVE_COMMAND } from './serve-page.ts';
+import { SHOW_COMMAND } from './show.ts';
+import { SWEEP_COMMAND } from './sweep/sweep.ts';
+import { TRACE_COMMAND } from './trace.ts';
 import { URL_COMMAND } from './url.ts';
-import { LAYOUTS } from './layouts.ts';
-import { VARY } from './vary.ts';
+import { LAYOUTS_COMMAND } from './layouts.ts';
+import { VARY_COMMAND } from './vary.ts';
 
 /** All CLI commands, in the order in which the help lists them. */
-export const COMMANDS: readonly Command[] = [
-  SERVE,
-  LIST_STORIES,
-  SHOW,
-  SCHEMA,
-  LIST_RULES,
-  LIST_CHECKS,
-  LIST_FAULTS,
-  LIST_ACTIONS,
-  RUN,
-  TRACE,
+export const COMMANDS: readonly CliCommand[] = [
+  SERVE_COMMAND,
+  LIST_STORIES_COMMAND,
+  SHOW_COMMAND,
+  SCHEMA_COMMAND,
+  LIST_RULES_COMMAND,
+  LIST_CHECKS_COMMAND,
+  LIST_FAULTS_COMMAND,
+  LIST_ACTIONS_COMMAND,
+  RUN_COMMAND,
+  TRACE_COMMAND,
   URL_COMMAND,
-  OPEN,
-  RAFT_INTERACTION,
-  COMPARE,
-  VARY,
-  SWEEP,
-  HUNT,
-  EXHIBIT,
-  LAYOUTS,
-  INSPECT,
-  IMPORT,
-  RAFT_FUZZ,
-  BENCH,
+  OPEN_COMMAND,
+  RAFT_INTERACTION_COMMAND,
+  COMPARE_COMMAND,
+  VARY_COMMAND,
+  SWEEP_COMMAND,
+  HUNT_COMMAND,
+  EXHIBIT_COMMAND,
+  LAYOUTS_COMMAND,
+  INSPECT_COMMAND,
+  IMPORT_COMMAND,
+  RAFT_FUZZ_COMMAND,
+  BENCH_COMMAND,
 ];
 
-export function commandNamed(name: string): Result<Command> {
+export function commandNamed(name: string): Result<CliCommand> {
   const command = COMMANDS.find((each) => each.name === name);
   if (command !== undefined) return ok(command);
   const names = COMMANDS.map((each) => each.name);

@@ -7,25 +7,25 @@ import type { Report } from '../model/report.ts';
 import { timersText } from '../model/timers.ts';
 import { endsTooSoon } from '../scenario/document/parting.ts';
 import { splitWords } from '../scenario/document/variant.ts';
-import type { Args, FlagSpec } from './args.ts';
+import type { Args, FlagsByName } from './args.ts';
 import { readArgs } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { JSON_FLAG, PROGRESS_FLAG, STRICT_FLAG } from './flags.ts';
-import { drive } from './drive.ts';
+import { runScenario } from './drive.ts';
 import type { Io } from './io.ts';
 import { effectsText, exitCodeOf, resultLine } from './outcome-text.ts';
 import { mainFigures } from './main-figures.ts';
-import type { Parts } from './parts.ts';
-import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
-import { table } from './table.ts';
+import type { CliDependencies } from './parts.ts';
+import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './source.ts';
+import { formatTable } from './table.ts';
 import type { FigureValues } from '../model/figure-table.ts';
 
-export const COMPARE: Command = {
+export const COMPARE_COMMAND: CliCommand = {
   name: 'compare',
   summary: 'Run two variants of a scenario and say what differs beyond chance.',
   details:
     'Both have the same seed and length, so they see the same arrivals. Flags outside --a and --b apply to both. A difference counts only if it comes in three pairs of runs with different random draws.',
-  ...ONE_SCENARIO,
+  ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> --a FLAGS --b FLAGS'],
   flags: {
     ...SCENARIO_FLAGS,
@@ -45,7 +45,7 @@ export const COMPARE: Command = {
 };
 
 /** The flags that a variant may have. It may not change the seed or the length, so that both variants see the same requests arrive. */
-const VARIANT_FLAGS: FlagSpec = {
+const VARIANT_FLAGS: FlagsByName = {
   '--set': SCENARIO_FLAGS['--set'],
   '--off': SCENARIO_FLAGS['--off'],
   '--on': SCENARIO_FLAGS['--on'],
@@ -53,16 +53,16 @@ const VARIANT_FLAGS: FlagSpec = {
 };
 
 /** Runs two variants of one scenario and seed, and prints the verdict and their reports' metrics side by side. */
-async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const sides: (Variant & { readonly run: ComparedRun })[] = [];
   for (const side of ['a', 'b'] as const) {
     const flags = args.value(`--${side}`);
     if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
     const variant = variantArgs(args, flags);
     if (!variant.ok) return fail(`--${side} ${JSON.stringify(flags)}: ${variant.error}`);
-    const source = await loadSource(args.positional[0] ?? '', variant.value, io);
+    const source = await loadScenario(args.positional[0] ?? '', variant.value, io);
     if (!source.ok) return fail(`--${side}: ${source.error}`);
-    const report = await drive(source.value.scenario, parts, io, {
+    const report = await runScenario(source.value.scenario, parts, io, {
       progress: io.errIsTerminal || args.has('--progress'),
     });
     if (!report.ok) return fail(`--${side}: ${report.error}`);
@@ -119,7 +119,7 @@ function text(
   const parts = [
     verdict,
     head.join('\n'),
-    table([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3]),
+    formatTable([['figure', 'a', 'b', 'b / a'], ...rows], [1, 2, 3]),
     results.join('\n'),
   ];
   return `${parts.join('\n\n')}\n`;

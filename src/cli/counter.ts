@@ -2,7 +2,7 @@ import type { Io } from './io.ts';
 import { ProgressLine } from './progress-line.ts';
 
 /** A progress line that counts the finished and the failed pieces of a job with many equal pieces. */
-export class Counter extends ProgressLine {
+export class ProgressCounter extends ProgressLine {
   constructor(
     io: Io,
     wanted: boolean,

@@ -1,23 +1,23 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { askedFor, refusalLine } from '../headless/commands.ts';
+import { userCommandTexts, refusalLine } from '../headless/commands.ts';
 import { RELEASE } from '../model/release.ts';
 import type { Report } from '../model/report.ts';
 import { formatMoment, US_PER_S } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import { formatAction, formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LinkOrigin } from '../scenario/link/viewpoint.ts';
 import type { Io } from './io.ts';
-import type { HeadlessEngine, Parts } from './parts.ts';
+import type { HeadlessEngine, CliDependencies } from './parts.ts';
 import { ProgressLine } from './progress-line.ts';
 
 /** How many queue items the engine runs between two progress updates: a few tens of milliseconds of work. */
 const SLICE_ITEMS = 20_000;
 
-export interface DriveOptions {
+export interface RunScenarioOptions {
   readonly progress: boolean;
   /** The ids of the checks to run; all checks if absent. */
   readonly checks?: readonly string[] | undefined;
@@ -41,18 +41,18 @@ export interface DriveOptions {
  * Runs a scenario to its end in slices. Fails if the cluster cannot be built or a command that the user asked for is impossible; a story's
  * own impossible command only prints a note.
  */
-export async function drive(
+export async function runScenario(
   scenario: ScenarioDoc,
-  parts: Parts,
+  parts: CliDependencies,
   io: Io,
-  options: DriveOptions,
+  options: RunScenarioOptions,
 ): Promise<Result<Report>> {
   const built = parts.createEngine(scenario, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
   options.atStart?.(engine);
-  const asked = options.isTrial === true ? new Set<string>() : askedFor(scenario);
+  const asked = options.isTrial === true ? new Set<string>() : userCommandTexts(scenario);
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refused = 0;
@@ -63,7 +63,7 @@ export async function drive(
     for (const refusal of engine.refusals.slice(refused)) {
       progress.clear();
       if (asked.has(formatTimed(refusal))) return fail(refusalLine(refusal));
-      const reason = put(refusal.reason, english);
+      const reason = formatStatement(refusal.reason, english);
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
     refused = engine.refusals.length;

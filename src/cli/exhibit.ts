@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { Shown } from '../engine/index.ts';
+import type { ExhibitResult } from '../engine/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { didYouMean } from '../scenario/nearest.ts';
@@ -9,18 +9,18 @@ import type { RuleSpec } from '../scenario/rules/index.ts';
 import { setPaths } from '../scenario/document/set.ts';
 import type { Seeds } from '../headless/sweep-report.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
-import { Counter } from './counter.ts';
+import { ProgressCounter } from './counter.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
-import { table } from './table.ts';
+import { formatTable } from './table.ts';
 import type { ExhibitAnswer, ExhibitTask } from './tasks.ts';
 
 const STANDARD_SEEDS = '0..199';
 
-export const EXHIBIT: Command = {
+export const EXHIBIT_COMMAND: CliCommand = {
   name: 'exhibit',
   summary: "Run each protocol rule's story with the rule and without it, on many seeds.",
   usage: ['[rule]…'],
@@ -55,10 +55,10 @@ interface Exhibit {
   readonly degraded: { readonly seed: number; readonly words: string }[];
 }
 
-type Listener = (seed: number, shown: Shown) => void;
+type Listener = (seed: number, shown: ExhibitResult) => void;
 
 /** Runs each protocol rule's story with the rule on and off, on many seeds, to show that the rule is both needed and enough. */
-async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);
@@ -123,14 +123,14 @@ function isGood({ on, off }: Exhibit): boolean {
   return on.violated.length === 0 && off.missed.length < off.runs;
 }
 
-function counterOf(args: Args, io: Io, all: number): Counter {
-  return new Counter(io, io.errIsTerminal || args.has('--progress'), all, 'runs');
+function counterOf(args: Args, io: Io, all: number): ProgressCounter {
+  return new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), all, 'runs');
 }
 
 async function runAll(
   tasks: readonly ExhibitTask[],
   jobs: number,
-  parts: Parts,
+  parts: CliDependencies,
   hear: readonly Listener[],
   note: (done: number) => void,
 ): Promise<string | null> {
@@ -189,7 +189,7 @@ function textOf(exhibits: readonly Exhibit[], seeds: Seeds): string {
     ...on.violated.map(({ seed, checks }) => `${story} with ${rule}, seed ${seed}: ${checks}`),
   ]);
   return [
-    table([['rule', 'story', 'with it', 'without it', 'by'], ...rows]),
+    formatTable([['rule', 'story', 'with it', 'without it', 'by'], ...rows]),
     ...exceptions,
     `${exhibits.length} ${exhibits.length === 1 ? 'rule' : 'rules'} on seeds ${seeds.from} to ${seeds.to}, ${exhibits.filter((each) => !isGood(each)).length} bad`,
   ].join('\n');

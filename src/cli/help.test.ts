@@ -5,7 +5,7 @@ import type { Flag } from './args.ts';
 import { asksForHelp } from './args.ts';
 import { parseCommand } from './command.ts';
 import { COMMANDS } from './commands.ts';
-import { RUN } from './run.ts';
+import { RUN_COMMAND } from './run.ts';
 import { cli } from './testing.ts';
 
 const tooWide = (text: string) => text.split('\n').filter((line) => line.length > 100);
@@ -51,9 +51,9 @@ test('a flag needs a sentence', () => {
 });
 
 test('-h asks for help, unless it is a value or follows --', () => {
-  expect(asksForHelp(['first-light', '--json', '-h'], RUN.flags)).toBe(true);
-  expect(asksForHelp(['first-light', '--metrics', '-h'], RUN.flags)).toBe(false);
-  expect(asksForHelp(['--', '-h'], RUN.flags)).toBe(false);
+  expect(asksForHelp(['first-light', '--json', '-h'], RUN_COMMAND.flags)).toBe(true);
+  expect(asksForHelp(['first-light', '--metrics', '-h'], RUN_COMMAND.flags)).toBe(false);
+  expect(asksForHelp(['--', '-h'], RUN_COMMAND.flags)).toBe(false);
 });
 
 test('help for an unknown command is one line and exit code 2', async () => {

@@ -1,8 +1,8 @@
 import type { Flag } from './args.ts';
-import type { Command } from './command.ts';
-import { formsOf } from './command.ts';
+import type { CliCommand } from './command.ts';
+import { usageLinesOf } from './command.ts';
 import { COMMANDS } from './commands.ts';
-import { wrap } from './table.ts';
+import { wrapText } from './table.ts';
 
 const WIDTH = 100;
 
@@ -22,7 +22,7 @@ export function helpText(): string {
       COMMANDS.map(({ name, summary }) => [name, summary]),
     ),
     'A scenario is a story of the library, a JSON file, or a link.',
-    wrap(
+    wrapText(
       'Exit code: 0 all good, 1 a check was violated, a comparison failed or a sweep judged nothing, 2 bad input or output that cannot be written.',
       WIDTH,
       0,
@@ -31,12 +31,12 @@ export function helpText(): string {
 }
 
 /** Returns the text of `raftide help COMMAND`. */
-export function commandHelp(command: Command): string {
+export function commandHelp(command: CliCommand): string {
   const { summary, details = '', flags, example } = command;
-  const forms = formsOf(command).map((form) => `raftide ${form} [flags]`);
+  const forms = usageLinesOf(command).map((form) => `raftide ${form} [flags]`);
   return paragraphs([
     `Usage: ${forms.join('\n       ')}`,
-    wrap(`${summary} ${details}`.trimEnd(), WIDTH, 0),
+    wrapText(`${summary} ${details}`.trimEnd(), WIDTH, 0),
     section('Arguments', Object.entries(command.arguments)),
     section(
       'Flags',
@@ -55,7 +55,7 @@ function section(title: string, definitions: readonly Definition[]): string {
   if (definitions.length === 0) return '';
   const column = Math.max(...definitions.map(([term]) => term.length)) + 4;
   const lines = definitions.map(
-    ([term, text]) => `  ${term}`.padEnd(column) + wrap(text, WIDTH - column, column),
+    ([term, text]) => `  ${term}`.padEnd(column) + wrapText(text, WIDTH - column, column),
   );
   return [`${title}:`, ...lines].join('\n');
 }

@@ -1,12 +1,12 @@
 import { fail } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
-import { printInspected, ZONE_LABEL_FLAG } from './inspect.ts';
+import type { CliCommand } from './command.ts';
+import { inspectAndPrint, ZONE_LABEL_FLAG } from './inspect.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
-export const IMPORT: Command = {
+export const IMPORT_COMMAND: CliCommand = {
   name: 'import',
   summary: "Print a scenario like a real cluster, from PD's stores and Regions.",
   details: 'It is `inspect --document --keep-names` for these two files.',
@@ -26,7 +26,7 @@ export const IMPORT: Command = {
 };
 
 /** Runs `import pd`, which is `inspect --document --keep-names` for two files. */
-async function importCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function importCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const [what] = args.positional;
   if (what !== 'pd') return fail(`import: expected pd, got ${JSON.stringify(what)}`);
   const names: string[] = [];
@@ -37,5 +37,5 @@ async function importCommand(args: Args, io: Io, parts: Parts): Promise<Result<n
     names.push(name);
   }
   const prints = { as: 'document', keepNames: true } as const;
-  return printInspected(names, { zoneLabel: args.value('--zone-label'), plan: null, prints }, io, parts);
+  return inspectAndPrint(names, { zoneLabel: args.value('--zone-label'), plan: null, prints }, io, parts);
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { exampleText } from '../dump/example.ts';
 import { changefeedText, importedFrom, sentencesOf } from '../dump/testing.ts';
-import { type InspectReport, inWords } from '../headless/inspect.ts';
+import { type InspectReport, sentenceInEnglish } from '../headless/inspect.ts';
 import { nodeIo } from './node-io.ts';
 import { cli } from './testing.ts';
 
@@ -15,7 +15,7 @@ test('prints every sentence of the page, as text and as JSON, and no sink addres
   const text = await inspect('changefeed', 'dump');
   const json = await inspect('changefeed', 'dump', '--json');
   expect([text.code, json.code]).toEqual([0, 0]);
-  for (const words of sentencesOf(importedFrom(files.dump, files.changefeed)).map(inWords)) {
+  for (const words of sentencesOf(importedFrom(files.dump, files.changefeed)).map(sentenceInEnglish)) {
     expect(text.out.replaceAll(/\s+/g, ' ')).toContain(words);
     expect(json.out).toContain(words);
   }

@@ -6,24 +6,24 @@ import type { ImportedCluster } from '../dump/cluster.ts';
 import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
-import { num, percent, size } from '../dump/words/figures.ts';
+import { num, percent, formatMib } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { importByLabel, inspectReport, inWords, planBy } from '../headless/inspect.ts';
+import { importByZoneLabel, inspectReport, sentenceInEnglish, parsePlanOption } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
 import type { Args, Flag } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import { readLargeFiles, tooLarge, type LargeFile } from './large-files.ts';
-import type { Parts } from './parts.ts';
-import { table, wrap } from './table.ts';
+import { readLargeFiles, tooLargeMessage, type LargeFile } from './large-files.ts';
+import type { CliDependencies } from './parts.ts';
+import { formatTable, wrapText } from './table.ts';
 
 export const ZONE_LABEL_FLAG: Flag = {
   value: 'LABEL',
   about: 'Take zones from this store label (default: inferred from the labels and settings).',
 };
 
-export const INSPECT: Command = {
+export const INSPECT_COMMAND: CliCommand = {
   name: 'inspect',
   summary: "Print the facts in a real cluster's output, or plan a change to it.",
   usage: ['<file>…'],
@@ -72,11 +72,11 @@ export type InspectAnswer = Result<{ readonly out: string; readonly notes: reado
 const HEAP_PER_BYTE_MAX = 100;
 
 /** Reads the named files as one cluster's output, and prints its report or document; `-` is standard input. */
-export async function printInspected(
+export async function inspectAndPrint(
   names: readonly string[],
   wanted: Omit<InspectTask, 'kind' | 'files'>,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
 ): Promise<Result<number>> {
   const { heapBytes } = parts;
   const files = await readLargeFiles(names, { fileBytes: TEXT_BYTES_MAX, heapBytes }, io);
@@ -86,10 +86,10 @@ export async function printInspected(
   // Running out of heap ends only the thread that does, so a text that may not fit is parsed on another thread.
   const answer =
     bytes * HEAP_PER_BYTE_MAX <= heapBytes
-      ? doInspect(task)
+      ? runInspectTask(task)
       : await parts.inFreshThread(task).catch((error: unknown) => {
           if (!isOutOfMemory(error)) throw error;
-          return fail(tooLarge(names, heapBytes));
+          return fail(tooLargeMessage(names, heapBytes));
         });
   if (!answer.ok) return answer;
   for (const note of answer.value.notes) io.err(`note: ${note}\n`);
@@ -101,11 +101,11 @@ function isOutOfMemory(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY';
 }
 
-export function doInspect({ files, zoneLabel, plan: steps, prints }: InspectTask): InspectAnswer {
+export function runInspectTask({ files, zoneLabel, plan: steps, prints }: InspectTask): InspectAnswer {
   const readings = files.map(({ name, bytes }) => readText(name, decodeText(bytes)));
-  const imported = importByLabel(readings, zoneLabel, '--zone-label');
+  const imported = importByZoneLabel(readings, zoneLabel, '--zone-label');
   if (!imported.ok) return imported;
-  const plan = steps === null ? null : planBy(imported.value, steps, '--plan');
+  const plan = steps === null ? null : parsePlanOption(imported.value, steps, '--plan');
   if (plan?.ok === false) return plan;
   if (prints.as === 'document') return asDocument(imported.value, prints.keepNames, plan?.value);
   const report = inspectReport(imported.value, prints.price, plan?.value);
@@ -118,14 +118,16 @@ function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Plan):
   const made = simulationOf(imported, { keepNames, plan });
   if (made.scenario === null) {
     const names = imported.readings.map(({ name }) => name).join(', ');
-    return fail(problems[0] === undefined ? `${names}: ${inWords(made.why)}` : inWords(problems[0]));
+    return fail(
+      problems[0] === undefined ? `${names}: ${sentenceInEnglish(made.why)}` : sentenceInEnglish(problems[0]),
+    );
   }
-  const notes = [...problems, ...made.notes].map((note) => inWords(note));
+  const notes = [...problems, ...made.notes].map((note) => sentenceInEnglish(note));
   return ok({ out: JSON.stringify(toSparse(made.scenario), null, 2), notes });
 }
 
 /** Prints the findings in a real cluster's output. The command succeeds even if that cluster is broken. */
-async function inspectCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function inspectCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
     return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
@@ -134,7 +136,7 @@ async function inspectCommand(args: Args, io: Io, parts: Parts): Promise<Result<
     ? { as: 'document', keepNames: args.has('--keep-names') }
     : { as: args.has('--json') ? 'json' : 'text', price: Number(price) };
   const wanted = { zoneLabel: args.value('--zone-label'), plan: args.value('--plan'), prints };
-  return printInspected(args.positional, wanted, io, parts);
+  return inspectAndPrint(args.positional, wanted, io, parts);
 }
 
 function asText({ summary, problems, sections, plan }: InspectReport): string {
@@ -142,7 +144,7 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
     title,
     ...facts.map(({ state, words, more, stories }) => {
       const said = [words, ...more, ...(stories.length > 0 ? [`Stories: ${stories.join(', ')}.`] : [])];
-      return `  ${state.padEnd(9)}${wrap(said.join(' '), 100, 11)}`;
+      return `  ${state.padEnd(9)}${wrapText(said.join(' '), 100, 11)}`;
     }),
   ]);
   return [
@@ -166,8 +168,8 @@ function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly st
       `  ${id}${is === 'staying' ? '' : ` (${is})`}`,
       zone,
       change(before.replicas, after.replicas, num),
-      change(before.mib, after.mib, size),
+      change(before.mib, after.mib, formatMib),
       change(before.used, after.used, percent),
     ]);
-  return rows.length === 0 ? [] : [table([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
+  return rows.length === 0 ? [] : [formatTable([['  store', 'zone', 'replicas', 'size', 'disk'], ...rows])];
 }

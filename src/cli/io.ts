@@ -22,7 +22,7 @@ export interface Io {
   /** Creates a folder unless it exists, and tests whether it can be written to. */
   makeFolder(path: string): Promise<{ readonly isEmpty: boolean } | { readonly problem: string }>;
   /** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. Port 0 picks a free port. */
-  serve(port: number, text: () => string): Promise<Served | { readonly problem: string }>;
+  serve(port: number, text: () => string): Promise<RunningServer | { readonly problem: string }>;
   /** Returns the wall clock in ms, for measuring durations. */
   readonly now: () => number;
   /** Returns the CPU time that all threads have used so far, in ms. */
@@ -46,7 +46,7 @@ interface ReadProblem {
 export class OutputError extends Error {}
 
 /** A server that listens on `port` until it is closed. */
-export interface Served {
+export interface RunningServer {
   readonly port: number;
   close(): void;
 }
@@ -55,6 +55,6 @@ export interface Served {
  * Wraps `io` so that its output has no control characters: titles, names and values come from other people's links and files, and must not
  * control the terminal.
  */
-export function printableIo(io: Io): Io {
+export function sanitizedIo(io: Io): Io {
   return { ...io, out: (text) => io.out(printable(text)), err: (text) => io.err(printable(text)) };
 }

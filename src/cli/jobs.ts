@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { must } from '../base/assert.ts';
-import type { Thread } from './pool.ts';
-import type { AnswerOf, Task } from './tasks.ts';
+import type { HuntThread } from './pool.ts';
+import type { TaskResult, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
 /** The `workerData` that identifies Raftide's own worker threads, as opposed to a thread in which somebody else runs this program. */
 const MARK = 'raftide job';
 
-type Reply = { readonly answer: AnswerOf<Task> } | { readonly error: string };
+type Reply = { readonly answer: TaskResult<Task> } | { readonly error: string };
 
 /**
  * Runs tasks on up to `jobs` threads, each of which loads `program` again. A task is taken from `tasks` only when a thread is free.
@@ -19,7 +19,7 @@ export async function runTasks<T extends Task>(
   program: URL,
   tasks: Iterable<T>,
   jobs: number,
-  onAnswer: (answer: AnswerOf<T>) => boolean | Promise<boolean>,
+  onAnswer: (answer: TaskResult<T>) => boolean | Promise<boolean>,
   stop?: AbortSignal,
 ): Promise<void> {
   const alone = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
@@ -75,7 +75,7 @@ export async function runTasks<T extends Task>(
       }
       replies.delete(heard++);
       if ('error' in reply) throw new Error(reply.error);
-      if (!(await onAnswer(reply.answer as AnswerOf<T>))) return;
+      if (!(await onAnswer(reply.answer as TaskResult<T>))) return;
     }
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
@@ -83,7 +83,7 @@ export async function runTasks<T extends Task>(
 }
 
 /** Runs one task on a new worker thread, which is then terminated. */
-export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<AnswerOf<T>> {
+export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<TaskResult<T>> {
   const worker = new Worker(program, { workerData: MARK });
   try {
     return await ask(worker, task);
@@ -93,16 +93,16 @@ export async function inFreshThread<T extends Task>(program: URL, task: T): Prom
 }
 
 /** Starts a worker thread for the pool of a hunt. */
-export function startThread(program: URL): Thread {
+export function startThread(program: URL): HuntThread {
   const worker = new Worker(program, { workerData: MARK });
   return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
 }
 
-async function ask<T extends Task>(worker: Worker, task: T): Promise<AnswerOf<T>> {
+async function ask<T extends Task>(worker: Worker, task: T): Promise<TaskResult<T>> {
   worker.postMessage(task);
   const [reply] = (await once(worker, 'message')) as [Reply];
   if ('error' in reply) throw new Error(reply.error);
-  return reply.answer as AnswerOf<T>;
+  return reply.answer as TaskResult<T>;
 }
 
 /** In a worker thread of {@link runTasks}, starts handling tasks and returns true. Returns false in any other thread. */

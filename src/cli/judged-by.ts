@@ -1,12 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
 /** Parses `--checks election-safety,bank-sum`: a run with fewer checks is faster. Undefined means all checks. */
 export function readChecks(
   text: string | null,
-  known: Parts['checks'],
+  known: CliDependencies['checks'],
 ): Result<readonly string[] | undefined> {
   if (text === null) return ok(undefined);
   const all = known.map(({ id }) => id);

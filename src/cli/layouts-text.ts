@@ -1,13 +1,13 @@
 import type { LayoutResults, LayoutsPlan } from '../headless/layouts.ts';
-import type { Range, Remedy } from '../model/layouts.ts';
+import type { SeedMinMax, Remedy } from '../model/layouts.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { atRestOf, rangeOf } from '../scenario/layouts/cells.ts';
-import type { Cell } from '../scenario/layouts/cells.ts';
-import { copiesOf, ownTimersOf } from '../scenario/layouts/layout.ts';
+import { healthyMetricsOf, minMaxOf } from '../scenario/layouts/cells.ts';
+import type { FailureCell } from '../scenario/layouts/cells.ts';
+import { copiesOf, customTimersOf } from '../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../scenario/layouts/runs.ts';
-import { table } from './table.ts';
-import { counted } from '../model/words/amounts.ts';
+import { formatTable } from './table.ts';
+import { countWithNoun } from '../model/words/amounts.ts';
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
   'start-over': 'must start over: no copy is left',
@@ -22,9 +22,9 @@ const REMEDIES: Readonly<Record<Remedy, string>> = {
 export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const { layouts, load, seeds } = plan;
   const [first, last] = [seeds[0], seeds.at(-1)];
-  const own = new Set(layouts.flatMap(ownTimersOf)).size;
+  const own = new Set(layouts.flatMap(customTimersOf)).size;
   const timers =
-    own === 0 ? 'production timers' : `production timers with ${counted(own, 'change')} (see above)`;
+    own === 0 ? 'production timers' : `production timers with ${countWithNoun(own, 'change')} (see above)`;
   const which = first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
   return [
     ...layouts.map((layout, i) => layoutText(layout, plan.dropped[i] ?? [], results)),
@@ -33,7 +33,7 @@ export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
 }
 
 function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: LayoutResults): string {
-  const rest = atRestOf(layout, results.runsOf(layout));
+  const rest = healthyMetricsOf(layout, results.runsOf(layout));
   const time = (ms: number | null) => (ms === null ? 'no answer' : `${figure(ms)} ms`);
   const bytes = (count: number | null) => (count === null ? '-' : `${(count / 1_000).toFixed(1)} kB`);
   const each = <T>(all: Readonly<Record<string, T>>, ms: (value: T) => number | null) =>
@@ -43,17 +43,17 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
   const head = ['failure', 'from', 'without writes', 'lost', 'then a write', 'Regions stopped', 'notes'];
   return [
     `${layout.id}: ${copiesOf(layout)} copies; for each write ${bytes(rest.crossZoneBytesPerWrite)} between zones, ${bytes(rest.crossCityBytesPerWrite)} between cities`,
-    ...(ownTimersOf(layout).length > 0 ? [`its own timers: ${ownTimersOf(layout).join(', ')}`] : []),
+    ...(customTimersOf(layout).length > 0 ? [`its own timers: ${customTimersOf(layout).join(', ')}`] : []),
     ...(dropped.length > 0 ? [`warning: a layout does not use ${dropped.join(', ')}`] : []),
     ...(rest.violated.length > 0 ? [`NOT ok at rest: ${rest.violated.join(', ')}`] : []),
     `a write        ${each(rest.writeMs, (ms) => ms)}`,
     `a leader read  ${each(rest.reads, ({ leaderMs }) => leaderMs)}`,
     `a stale read   ${each(rest.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,
-    table([head, ...results.cellsOf(layout).map(rowOf)]),
+    formatTable([head, ...results.cellsOf(layout).map(rowOf)]),
   ].join('\n');
 }
 
-function rowOf(cell: Cell): string[] {
+function rowOf(cell: FailureCell): string[] {
   const { failure, withoutServiceMs: stop, lostWrites, writeMsAfter } = cell;
   const stopped = stop?.max === 0 ? 'none' : spanOf(stop, 1_000, ' s');
   return [
@@ -67,9 +67,9 @@ function rowOf(cell: Cell): string[] {
   ];
 }
 
-function notesOf({ violated, remedy, runs, slower, slowestMsAfter, isStandbyStuck }: Cell): string {
+function notesOf({ violated, remedy, runs, slower, slowestMsAfter, isStandbyStuck }: FailureCell): string {
   const steps = runs.flatMap(({ step }) => step ?? []);
-  const back = spanOf(rangeOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
+  const back = spanOf(minMaxOf(steps.map(({ writesAfterMs }) => writesAfterMs)), 1_000, ' s');
   const played =
     steps[0] === undefined
       ? 'not played'
@@ -89,7 +89,7 @@ function figure(value: number): string {
   return String(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
 }
 
-function spanOf(range: Range | null, per: number, unit: string): string | null {
+function spanOf(range: SeedMinMax | null, per: number, unit: string): string | null {
   if (range === null) return null;
   return `${[...new Set([range.min, range.max].map((value) => figure(value / per)))].join('-')}${unit}`;
 }

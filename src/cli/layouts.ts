@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { jobsOf, LAYOUT_SEEDS_MAX, LayoutResults, whyNoFailures } from '../headless/layouts.ts';
+import { jobsOf, LAYOUT_SEEDS_MAX, LayoutResults, unknownFailureError } from '../headless/layouts.ts';
 import type { LayoutsPlan } from '../headless/layouts.ts';
 import { LAYOUT_LOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -10,32 +10,32 @@ import {
   isPreset,
   PRESET_IDS,
   presetLayout,
-  USUAL_PRESETS,
-  USUAL_REQUEST,
+  DEFAULT_PRESETS,
+  DEFAULT_LAYOUTS_REQUEST,
 } from '../scenario/layouts/presets.ts';
 import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
-import { Counter } from './counter.ts';
+import type { CliCommand } from './command.ts';
+import { ProgressCounter } from './counter.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { layoutsText } from './layouts-text.ts';
 import { readLink } from './link.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 import { readJobs, readSeeds } from './seeds.ts';
-import { loadSource } from './source.ts';
+import { loadScenario } from './source.ts';
 import { must } from '../base/assert.ts';
 import { baseOf } from '../headless/link-base.ts';
 
 const STANDARD_SEEDS = '1..3';
 
-export const LAYOUTS: Command = {
+export const LAYOUTS_COMMAND: CliCommand = {
   name: 'layouts',
   summary: 'Run up to four layouts against every failure that they can have.',
   usage: ['[layout]…'],
   arguments: {
-    '[layout]': `A preset (${PRESET_IDS.join(', ')}), a link of the page's Layouts, or a story, file or link whose cluster is taken (default: ${USUAL_PRESETS.join(', ')}).`,
+    '[layout]': `A preset (${PRESET_IDS.join(', ')}), a link of the page's Layouts, or a story, file or link whose cluster is taken (default: ${DEFAULT_PRESETS.join(', ')}).`,
   },
   words: [0, LAYOUTS_MAX],
   flags: {
@@ -58,16 +58,16 @@ export const LAYOUTS: Command = {
   run: layouts,
 };
 
-async function layouts(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function layouts(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
-  const results = await playLayouts(
+  const results = await runLayouts(
     plan.value,
     jobs.value,
     parts,
-    (all) => new Counter(io, io.errIsTerminal || args.has('--progress'), all, 'runs'),
+    (all) => new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), all, 'runs'),
   );
   if (!results.ok) return results;
   const report = await results.value.report(baseOf(args.value('--base')));
@@ -78,11 +78,11 @@ async function layouts(args: Args, io: Io, parts: Parts): Promise<Result<number>
   return ok(report.ok ? 0 : 1);
 }
 
-export async function playLayouts(
+export async function runLayouts(
   plan: LayoutsPlan,
   threads: number,
-  parts: Parts,
-  counterOf: (all: number) => Counter,
+  parts: CliDependencies,
+  counterOf: (all: number) => ProgressCounter,
 ): Promise<Result<LayoutResults>> {
   const jobs = jobsOf(plan);
   const results = new LayoutResults(plan);
@@ -135,14 +135,14 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
         ?.split(',')
         .map((id) => id.trim()) ?? null,
   };
-  const problem = whyNoFailures(plan);
+  const problem = unknownFailureError(plan);
   return problem === null ? ok(plan) : fail(`--only: ${problem}`);
 }
 
 /** Reads which layouts to run from the arguments. A link to the page's Layouts screen supplies all of its layouts, and its load. */
 async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> {
-  if (args.positional.length === 0) return ok(USUAL_REQUEST);
-  let { load } = USUAL_REQUEST;
+  if (args.positional.length === 0) return ok(DEFAULT_LAYOUTS_REQUEST);
+  let { load } = DEFAULT_LAYOUTS_REQUEST;
   const of: LayoutsRequest['of'][number][] = [];
   for (const word of args.positional) {
     const link = await readLink(word, io, 'layouts');
@@ -163,7 +163,7 @@ async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> 
 
 async function readDocument(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {
   if (isPreset(word)) return ok(presetLayout(word));
-  const source = await loadSource(word, args, io);
+  const source = await loadScenario(word, args, io);
   if (!source.ok && source.error.startsWith('no story'))
     return fail(
       `no preset, story, file or link ${JSON.stringify(word)}${didYouMean(word, PRESET_IDS) || `; the presets are ${PRESET_IDS.join(', ')}`}`,

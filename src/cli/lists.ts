@@ -7,16 +7,16 @@ import { actionNamedBy, storySearch } from '../scenario/library/search.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import type { Args, HelpText } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { NO_ARGUMENTS } from './command.ts';
 import type { Io } from './io.ts';
-import { wrap } from './table.ts';
+import { wrapText } from './table.ts';
 
 const WIDTH = 100;
 /** How many stories a search lists when none matches all of its words. */
 const NEAREST = 5;
 
-export const LIST_STORIES: Command = {
+export const LIST_STORIES_COMMAND: CliCommand = {
   ...listCommand('list', 'List the stories of the library by topic, or search them.', printLibrary),
   details: 'A search prints the best match first, and each story with its description.',
   usage: ['[WORDS]'],
@@ -26,24 +26,28 @@ export const LIST_STORIES: Command = {
   words: [0, Infinity],
   example: 'list partial recovery',
 };
-export const LIST_RULES = listCommand(
+export const LIST_RULES_COMMAND = listCommand(
   'rules',
   'List the protocol rules that can be switched on or off.',
   printRules,
 );
-export const LIST_CHECKS = listCommand(
+export const LIST_CHECKS_COMMAND = listCommand(
   'checks',
   'List the checks: what is verified during a run.',
   printChecks,
 );
-export const LIST_FAULTS = listCommand('faults', 'List the faults that can be injected.', printFaults);
-export const LIST_ACTIONS = listCommand(
+export const LIST_FAULTS_COMMAND = listCommand(
+  'faults',
+  'List the faults that can be injected.',
+  printFaults,
+);
+export const LIST_ACTIONS_COMMAND = listCommand(
   'actions',
   'List the actions that a scenario or --do can perform.',
   printActions,
 );
 
-export const SCHEMA: Command = {
+export const SCHEMA_COMMAND: CliCommand = {
   name: 'schema',
   summary: 'Print the JSON Schema of scenario documents, for editors.',
   ...NO_ARGUMENTS,
@@ -52,16 +56,17 @@ export const SCHEMA: Command = {
   run: printSchema,
 };
 
-function listCommand(name: string, summary: HelpText, run: Command['run']): Command {
+function listCommand(name: string, summary: HelpText, run: CliCommand['run']): CliCommand {
   const flags = { '--json': { about: 'Print the list as JSON.' } } as const;
   return { name, summary, ...NO_ARGUMENTS, flags, example: `${name} --json`, run };
 }
 
 /** Formats an entry of a text list: the id, then its lines indented. */
 function entry(id: string, ...lines: readonly string[]): string {
-  return [id, ...lines.filter((line) => line !== '').map((line) => `    ${wrap(line, WIDTH - 4, 4)}`)].join(
-    '\n',
-  );
+  return [
+    id,
+    ...lines.filter((line) => line !== '').map((line) => `    ${wrapText(line, WIDTH - 4, 4)}`),
+  ].join('\n');
 }
 
 async function print(io: Io, args: Args, json: unknown, entries: readonly string[]): Promise<number> {

@@ -10,15 +10,15 @@ import { benchSeek } from './bench/seek.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
 import { inFreshThread, runTasks, serveTasks, startThread } from './jobs.ts';
-import { tuneCollector } from './memory.ts';
+import { tuneGarbageCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
 /** The least that V8's heap limit includes for its young generation, on top of `--max-old-space-size`. */
 const YOUNG_BYTES = 48 * 1_048_576;
 
 /** The composition root of the command line: the real engine, checks and threads. */
-const PARTS: Parts = {
+const PARTS: CliDependencies = {
   effectsBetween,
   // The memory budget of a run follows the heap limit: whoever gives Node more memory wants a larger run.
   createEngine: (scenario, options) =>
@@ -39,7 +39,7 @@ const PARTS: Parts = {
 
 /** Runs the command line `args` and returns the exit code. By default it uses this process's streams and files. */
 export function main(args: readonly string[], io: Io = processIo()): Promise<number> {
-  tuneCollector();
+  tuneGarbageCollector();
   return runCli(args, io, PARTS);
 }
 

@@ -19,7 +19,7 @@ export function heapBytesOf(build: () => unknown): number | null {
 }
 
 /** Tunes V8's garbage collector for long runs. */
-export function tuneCollector(): void {
+export function tuneGarbageCollector(): void {
   // Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 would conclude that all messages
   // do, and allocate them in the old generation from then on, which triples the garbage there.
   v8.setFlagsFromString('--no-allocation-site-pretenuring');

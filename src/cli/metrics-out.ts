@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import type { Scrape } from '../engine/metrics/families.ts';
 import { openMetrics } from '../engine/metrics/openmetrics.ts';
 import type { Args } from './args.ts';
-import type { Io, Served } from './io.ts';
+import type { Io, RunningServer } from './io.ts';
 import type { HeadlessEngine } from './parts.ts';
 
 const PORT_MAX = 65_535;
@@ -13,10 +13,10 @@ const SECOND_MS = 1_000;
  * Exports a run's metrics. `--metrics FILE` saves what Prometheus would scrape in each simulated second. `--serve-metrics PORT` lets a real
  * Prometheus scrape it, and then the run goes no faster than real time.
  */
-export class MetricsOut {
+export class MetricsExporter {
   private readonly scrapes: Scrape[] = [];
   private newest: Scrape = { at: 0, samples: [] };
-  private served: Served | null = null;
+  private served: RunningServer | null = null;
   private startedMs = 0;
 
   private constructor(
@@ -25,14 +25,14 @@ export class MetricsOut {
   ) {}
 
   /** Creates the exporter from the flags; null if neither `--metrics` nor `--serve-metrics` is given. */
-  static async asked(args: Args, io: Io): Promise<Result<MetricsOut | null>> {
+  static async asked(args: Args, io: Io): Promise<Result<MetricsExporter | null>> {
     const file = args.value('--metrics');
     const word = args.value('--serve-metrics');
     if (file === null && word === null) return ok(null);
     if (file?.trim() === '') return fail('--metrics: expected the name of a file, got nothing');
     const problem = file === null ? null : await io.probeFile(file);
     if (problem !== null) return fail(`--metrics: ${file}: ${problem}`);
-    const out = new MetricsOut(file, io);
+    const out = new MetricsExporter(file, io);
     if (word === null) return ok(out);
     const port = /^\d{1,5}$/.test(word) ? Number(word) : -1;
     if (port < 0 || port > PORT_MAX)

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeText } from '../base/text.ts';
 import type { Io } from './io.ts';
 import { OutputError } from './io.ts';
-import { serve } from './serve.ts';
+import { serveMetrics } from './serve.ts';
 
 const READ_PROBLEMS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file',
@@ -70,7 +70,7 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
     writeFile: (path, text) => inItsFolder(path, () => writeFile(path, text)),
     probeFile: (path) => inItsFolder(path, () => appendFile(path, '')),
     makeFolder,
-    serve,
+    serve: serveMetrics,
     now: () => performance.now(),
     cpuMs: () => {
       const { user, system } = process.cpuUsage();

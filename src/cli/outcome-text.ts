@@ -1,16 +1,16 @@
-import { haveSameRoot, tellWait, waitsOf } from '../model/cause.ts';
+import { haveSameRoot, describeWait, waitsOf } from '../model/cause.ts';
 import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
-import { isLockWait, isOfFirstPair, isStuck, lengthMs, PAIRS } from '../model/outcome.ts';
-import { readerClause, regionsOf } from '../model/tell-outcome.ts';
-import { isOfDisaster } from '../model/verdict.ts';
-import { counted, grouped, span } from '../model/words/amounts.ts';
+import { isLockWait, usesFirstPairOnly, isStuck, gapLengthMs, PAIRS_TO_CONFIRM } from '../model/outcome.ts';
+import { readerClause, regionsOfGaps } from '../model/tell-outcome.ts';
+import { isDisasterDamage } from '../model/verdict.ts';
+import { countWithNoun, formatCount, formatRoundedMs } from '../model/words/amounts.ts';
 import type { WaitStatement } from '../model/words/causes.ts';
 import { english } from '../model/words/index.ts';
-import { regionsNamed } from '../model/words/outcome.ts';
-import { put, putChain } from '../model/words/statement.ts';
+import { formatRegions } from '../model/words/outcome.ts';
+import { formatStatement, formatCauseChain } from '../model/words/statement.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
-import { table } from './table.ts';
+import { formatTable } from './table.ts';
 
 /** Formats the engine's outcome and effects as text. Nothing here judges a run. */
 
@@ -33,14 +33,14 @@ export function outcomeText(outcome: Outcome): string {
       'safety',
       safety.judged === 0
         ? 'no check judged this run'
-        : `${counted(safety.judged, 'check')} judged this run, ${held}`,
+        : `${countWithNoun(safety.judged, 'check')} judged this run, ${held}`,
     ],
     ...titled('service', serviceLines(outcome)),
     ...titled('reads', readsLines(outcome)),
     ...titled('delivery', delivery.map(deliveryLine)),
     ...titled('waiting', waitLines(outcome)),
   ];
-  return `${table(rows)}\n${resultLine(outcome)}`;
+  return `${formatTable(rows)}\n${resultLine(outcome)}`;
 }
 
 /** Formats each wait with its chain of causes. Several views or readers with the same root cause are listed once. */
@@ -57,19 +57,23 @@ function waitLines(outcome: Outcome): string[] {
         sinceMs,
         endsAtMs === null ? null : Math.max(0, endsAtMs - outcome.atMs),
       ];
-      return [put(tellWait(wait), english), `  ← ${putChain([...chain, root], english)}`];
+      return [
+        formatStatement(describeWait(wait), english),
+        `  ← ${formatCauseChain([...chain, root], english)}`,
+      ];
     });
 }
 
 function serviceLines({ service, atMs }: Outcome): string[] {
   const { offered, answered, slow, failed, waiting, oldestWaitingMs, withoutServiceMs, gaps } = service;
-  const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${span(oldestWaitingMs)})`;
-  const counts = `${counted(offered, 'write')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting${oldest}`;
-  const slowness = slow === 0 ? [] : [`${counted(slow, 'write')} ${slow === 1 ? 'was' : 'were'} only slow`];
+  const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${formatRoundedMs(oldestWaitingMs)})`;
+  const counts = `${countWithNoun(offered, 'write')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting${oldest}`;
+  const slowness =
+    slow === 0 ? [] : [`${countWithNoun(slow, 'write')} ${slow === 1 ? 'was' : 'were'} only slow`];
   if (gaps.length === 0) return [counts, ...slowness];
   const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
   const shown = gaps
-    .toSorted((a, b) => isOpen(b) - isOpen(a) || lengthMs(b, atMs) - lengthMs(a, atMs))
+    .toSorted((a, b) => isOpen(b) - isOpen(a) || gapLengthMs(b, atMs) - gapLengthMs(a, atMs))
     .slice(0, GAPS_SHOWN)
     .sort((a, b) => a.fromMs - b.fromMs);
   const [zone = null, otherZone] = new Set(shown.map((gap) => gap.zone));
@@ -79,7 +83,7 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
   return [
     counts,
-    `${lackIn(gaps)} for ${span(withoutServiceMs)} of ${span(atMs)}${whose}: ${list.join(', ')}`,
+    `${lackIn(gaps)} for ${formatRoundedMs(withoutServiceMs)} of ${formatRoundedMs(atMs)}${whose}: ${list.join(', ')}`,
     ...slowness,
   ];
 }
@@ -92,15 +96,15 @@ function lackIn(gaps: readonly Gap[]): string {
 function readsLines({ reads }: Outcome): string[] {
   if (reads === undefined) return [];
   const { answered, failed, waiting, longestGap, openGaps } = reads;
-  const counts = `${counted(answered + failed + waiting, 'read')}: ${grouped(answered)} answered, ${grouped(failed)} failed, ${grouped(waiting)} still waiting`;
+  const counts = `${countWithNoun(answered + failed + waiting, 'read')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting`;
   if (longestGap === null) return [counts];
   const list = openGaps.slice(0, GAPS_SHOWN).map((gap) => `reader ${gap.reader} since ${moment(gap.fromMs)}`);
   if (openGaps.length > list.length) list.push(`and ${openGaps.length - list.length} more`);
   if (longestGap.lengthMs > (openGaps[0]?.lengthMs ?? 0))
     list.unshift(
-      `reader ${longestGap.reader} at ${moment(longestGap.fromMs)} for ${span(longestGap.lengthMs)}`,
+      `reader ${longestGap.reader} at ${moment(longestGap.fromMs)} for ${formatRoundedMs(longestGap.lengthMs)}`,
     );
-  return [counts, `no answer for up to ${span(longestGap.lengthMs)}: ${list.join(', ')}`];
+  return [counts, `no answer for up to ${formatRoundedMs(longestGap.lengthMs)}: ${list.join(', ')}`];
 }
 
 /** Describes reads that went unanswered, which the result line must mention whatever the result is. Null if there are none. */
@@ -109,19 +113,21 @@ function silenceOf({ reads }: Outcome): string | null {
   const { answered, longestGap: gap, openGaps } = reads;
   if (gap === null) return answered === 0 ? 'no read has been answered' : null;
   const isOpen = openGaps[0]?.lengthMs === gap.lengthMs;
-  return `reader “${gap.reader}” ${isOpen ? 'has had' : 'had'} no answer for ${span(gap.lengthMs)}`;
+  return `reader “${gap.reader}” ${isOpen ? 'has had' : 'had'} no answer for ${formatRoundedMs(gap.lengthMs)}`;
 }
 
 function gapText(gap: Gap, whose: string): string {
   const { fromMs, untilMs, cause } = gap;
   const when =
-    untilMs === null ? `since ${moment(fromMs)}` : `at ${moment(fromMs)} for ${span(untilMs - fromMs)}`;
+    untilMs === null
+      ? `since ${moment(fromMs)}`
+      : `at ${moment(fromMs)} for ${formatRoundedMs(untilMs - fromMs)}`;
   return `${cause === 'client' ? 'a stopped client' : keysOf(gap)}${whose} ${when}`;
 }
 
 function keysOf(gap: Gap): string {
   if (gap.lockedKey !== undefined) return `row ${gap.lockedKey}`;
-  return gap.regions.length === 0 ? 'all keys' : regionsNamed(regionsOf([gap]));
+  return gap.regions.length === 0 ? 'all keys' : formatRegions(regionsOfGaps([gap]));
 }
 
 /**
@@ -131,7 +137,7 @@ function keysOf(gap: Gap): string {
 function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);
   if (gap === undefined || service.stalled) return null;
-  const length = span(lengthMs(gap, atMs));
+  const length = formatRoundedMs(gapLengthMs(gap, atMs));
   return isLockWait(gap)
     ? `the run ends while a write has waited ${length} for ${keysOf(gap)}`
     : `the run ends in an outage: no service for ${keysOf(gap)} in its last ${length}`;
@@ -139,9 +145,9 @@ function outageOf({ service, atMs }: Outcome): string | null {
 
 function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
   return [
-    ...(wrong > 0 ? [`${counted(wrong, 'key')} wrong`] : []),
+    ...(wrong > 0 ? [`${countWithNoun(wrong, 'key')} wrong`] : []),
     ...(wrongTables === undefined ? [] : [`${wrongTables.join(' and ')} unlike upstream`]),
-    ...(lost > 0 ? [`${grouped(lost)} lost`] : []),
+    ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
   ];
 }
 
@@ -149,18 +155,20 @@ function deliveryLine(each: Delivery): string {
   const { id, kind, state, lagMs, starting, lacking, overtaken, sinceMs, restarts, why } = each;
   const hasError = sinceMs !== null && state === 'behind';
   const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
-  const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${counted(lacking ?? 0, 'key')}`;
+  const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${countWithNoun(lacking ?? 0, 'key')}`;
   const parts = [
     `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
-    ...(lagMs === null ? [] : [`${span(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
+    ...(lagMs === null ? [] : [`${formatRoundedMs(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
     // Do not say "lacks nothing" of a stuck changefeed or view: it may lack a schema change or a watermark, which are not keys.
     ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
-    ...(overtaken === undefined ? [] : [`${counted(overtaken, 'key')} behind the checkpoint after a scan`]),
+    ...(overtaken === undefined
+      ? []
+      : [`${countWithNoun(overtaken, 'key')} behind the checkpoint after a scan`]),
     ...harmParts(each),
     ...(hasError ? [`in error${since}`] : []),
-    ...(restarts > 0 ? [counted(restarts, 'restart')] : []),
+    ...(restarts > 0 ? [countWithNoun(restarts, 'restart')] : []),
   ];
-  return `${parts.join(', ')}${why === null ? '' : `: ${put(why, english)}`}`;
+  return `${parts.join(', ')}${why === null ? '' : `: ${formatStatement(why, english)}`}`;
 }
 
 export function resultLine(outcome: Outcome): string {
@@ -176,10 +184,13 @@ export function resultLine(outcome: Outcome): string {
         ', and ',
       );
     case 'unjudged':
-      return withSilence(`not judged: ${notJudged.map(({ says }) => put(says, english)).join('; ')}`, '; ');
+      return withSilence(
+        `not judged: ${notJudged.map(({ says }) => formatStatement(says, english)).join('; ')}`,
+        '; ',
+      );
     case 'ok':
       return withSilence(
-        `ok: ${[`${counted(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`,
+        `ok: ${[`${countWithNoun(safety.judged, 'check')} held`, ...wellOf(outcome)].join(', ')}`,
         ', but ',
       );
   }
@@ -191,24 +202,28 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
   const { stuck: stuckReads, stopped: stoppedReaders } = reads ?? { stuck: 0, stopped: 0 };
   const open = gaps.filter(({ untilMs }) => untilMs === null);
   const isWaiting = open.some(({ cause }) => cause === 'silence' || cause === 'wait');
-  const longestMs = Math.max(0, ...open.map((gap) => lengthMs(gap, atMs)));
+  const longestMs = Math.max(0, ...open.map((gap) => gapLengthMs(gap, atMs)));
   const stall = isWaiting
-    ? `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
-    : `there has been no service for ${span(longestMs)}`;
+    ? `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`
+    : `there has been no service for ${formatRoundedMs(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isStuck(each));
   const loss = lost > 0 ? 'lost' : 'damaged';
-  const harm = damage.some(isOfDisaster) ? 'lost in the disaster' : loss;
+  const harm = damage.some(isDisasterDamage) ? 'lost in the disaster' : loss;
   const troubles = [
     stalled && stall,
-    failed > 0 && `${counted(failed, 'write')} failed`,
-    failedReads > 0 && `${counted(failedReads, 'read')} failed`,
-    stuckReads > 0 && `${counted(stuckReads, 'read')} still ${stuckReads === 1 ? 'waits' : 'wait'}`,
+    failed > 0 && `${countWithNoun(failed, 'write')} failed`,
+    failedReads > 0 && `${countWithNoun(failedReads, 'read')} failed`,
+    stuckReads > 0 && `${countWithNoun(stuckReads, 'read')} still ${stuckReads === 1 ? 'waits' : 'wait'}`,
     stoppedReaders > 0 &&
-      `${counted(stoppedReaders, 'reader')} ${stoppedReaders === 1 ? 'has' : 'have'} stopped`,
-    blockedThreads > 0 && `${counted(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
+      `${countWithNoun(stoppedReaders, 'reader')} ${stoppedReaders === 1 ? 'has' : 'have'} stopped`,
+    blockedThreads > 0 &&
+      `${countWithNoun(blockedThreads, 'thread')} ${blockedThreads === 1 ? 'is' : 'are'} stuck`,
     ...delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)).map(stuckText),
-    views.length > 0 && `${counted(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
-    ...delivery.map(({ id, wrong }) => wrong > 0 && `the target of ${id} has ${counted(wrong, 'wrong key')}`),
+    views.length > 0 &&
+      `${countWithNoun(views.length, 'view')} ${views.length === 1 ? 'does' : 'do'} not follow`,
+    ...delivery.map(
+      ({ id, wrong }) => wrong > 0 && `the target of ${id} has ${countWithNoun(wrong, 'wrong key')}`,
+    ),
     damage.length > 0 && `data was ${harm} (see above)`,
   ];
   return troubles.filter((trouble) => trouble !== false);
@@ -216,7 +231,7 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
 
 function stuckText({ id, state, lagMs, sinceMs }: Delivery): string {
   if (state === 'behind')
-    return `${id} is ${span(lagMs ?? 0)} behind${sinceMs === null ? '' : ' and in error'}`;
+    return `${id} is ${formatRoundedMs(lagMs ?? 0)} behind${sinceMs === null ? '' : ' and in error'}`;
   return `${id} ${state === 'failed' ? 'has failed' : 'is stopped'}`;
 }
 
@@ -224,10 +239,10 @@ function writesText({ offered, answered, waiting, gaps }: Outcome['service']): s
   if (offered === 0) return 'no write was made';
   if (answered === 0) return 'no write has been answered yet';
   if (waiting > 0 && gaps.some(({ untilMs }) => untilMs === null))
-    return `${counted(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`;
+    return `${countWithNoun(waiting, 'write')} still ${waiting === 1 ? 'waits' : 'wait'}`;
   return waiting === 0
     ? 'every write was answered'
-    : `every write was answered but ${grouped(waiting)} still under way`;
+    : `every write was answered but ${formatCount(waiting)} still under way`;
 }
 
 function wellOf({ service, delivery }: Outcome): string[] {
@@ -252,7 +267,7 @@ function wellOf({ service, delivery }: Outcome): string[] {
 function namesOfKinds(some: readonly Delivery[]): string[] {
   return (['changefeed', 'view'] as const).flatMap((kind) => {
     const { length } = some.filter((each) => each.kind === kind);
-    return length === 0 ? [] : [counted(length, kind)];
+    return length === 0 ? [] : [countWithNoun(length, kind)];
   });
 }
 
@@ -265,9 +280,9 @@ export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, 
   const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>
     [false, true].flatMap((certain) => {
       const some = effects.filter(
-        (each) => each.b > each.a === (way === 'worse') && isOfFirstPair(each) === certain,
+        (each) => each.b > each.a === (way === 'worse') && usesFirstPairOnly(each) === certain,
       );
-      const pairs = certain ? '' : ` in ${PAIRS} of ${PAIRS} pairs of runs`;
+      const pairs = certain ? '' : ` in ${PAIRS_TO_CONFIRM} of ${PAIRS_TO_CONFIRM} pairs of runs`;
       return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
     }),
   );
@@ -294,23 +309,23 @@ function comparedIn({ delivery, reads }: Outcome): string {
 function effectText({ figure, subject, a, b, isUsual }: Effect): string {
   switch (figure) {
     case 'withoutService':
-      return `${span(b)} without service, not ${span(a)}`;
+      return `${formatRoundedMs(b)} without service, not ${formatRoundedMs(a)}`;
     case 'failedWrites':
-      return `${counted(b, 'write')} failed, not ${grouped(a)}`;
+      return `${countWithNoun(b, 'write')} failed, not ${formatCount(a)}`;
     case 'latency':
-      return `writes ${isUsual === true ? `usually take ${span(b)}` : `take ${span(b)} on average`}, not ${span(a)}`;
+      return `writes ${isUsual === true ? `usually take ${formatRoundedMs(b)}` : `take ${formatRoundedMs(b)} on average`}, not ${formatRoundedMs(a)}`;
     case 'lag':
-      return `${subject} up to ${span(b)} behind, not ${span(a)}`;
+      return `${subject} up to ${formatRoundedMs(b)} behind, not ${formatRoundedMs(a)}`;
     case 'crossZoneBytes':
-      return `${grouped(Math.round(b))} bytes between zones for each write, not ${grouped(Math.round(a))}`;
+      return `${formatCount(Math.round(b))} bytes between zones for each write, not ${formatCount(Math.round(a))}`;
     case 'viewsRestarted':
-      return `${counted(b, 'view')} of ${subject} restarted, not ${grouped(a)}`;
+      return `${countWithNoun(b, 'view')} of ${subject} restarted, not ${formatCount(a)}`;
     case 'lost':
-      return `${counted(b, 'acknowledged change')} lost, not ${grouped(a)}`;
+      return `${countWithNoun(b, 'acknowledged change')} lost, not ${formatCount(a)}`;
     case 'violation':
-      return `${counted(b, 'violation')} of ${subject}, not ${grouped(a)}`;
+      return `${countWithNoun(b, 'violation')} of ${subject}, not ${formatCount(a)}`;
     default:
-      return put(readerClause({ figure, subject, a, b }), english);
+      return formatStatement(readerClause({ figure, subject, a, b }), english);
   }
 }
 

@@ -8,7 +8,7 @@ import { storyOf } from '../engine/testing.ts';
 import { main } from './main.ts';
 import { nodeIo } from './node-io.ts';
 import { reportText } from './report-text.ts';
-import { writeOut } from './sink-out.ts';
+import { writeSinkFiles } from './sink-out.ts';
 
 const SHORT = ['run', 'first-light', '--until', '100ms'];
 const VIOLATING = ['run', 'h1-transfer-without-flush', '--off', 'R-FLUSH-LEADER'];
@@ -62,7 +62,7 @@ test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
 
 test('nothing is written when the engine names a path outside', async () => {
   const written = () => ['a', 'b/../../c'].map((path) => ({ path, text: '' }));
-  expect(await writeOut(join(folder, 'out'), { written }, nodeIo())).toContain('lies outside');
+  expect(await writeSinkFiles(join(folder, 'out'), { written }, nodeIo())).toContain('lies outside');
   expect(readdirSync(folder)).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { listen } from './serve.ts';
+import { listenOnLocalhost } from './serve.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -14,9 +14,9 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Serves the built page in `folder` on localhost. */
-export function listenWithPage(folder: string, port: number): ReturnType<typeof listen> {
+export function startPageServer(folder: string, port: number): ReturnType<typeof listenOnLocalhost> {
   const files = filesIn(folder);
-  return listen(port, ({ url = '/' }, response) => {
+  return listenOnLocalhost(port, ({ url = '/' }, response) => {
     const [asked = '/'] = url.split('?');
     // Serve the page for a link whose `#` was escaped too: the page repairs it.
     const name = asked === '/' || asked.startsWith('/%23') ? '/index.html' : asked;

@@ -5,8 +5,8 @@ import type { CheckEntry } from '../headless/lists.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { Thread } from './pool.ts';
-import type { AnswerOf, Task } from './tasks.ts';
+import type { HuntThread } from './pool.ts';
+import type { TaskResult, Task } from './tasks.ts';
 import type { FigureValues } from '../model/figure-table.ts';
 
 /** The part of the engine's API that the command line uses. */
@@ -41,7 +41,7 @@ export interface BenchFigure {
 }
 
 /** The dependencies that are injected into CLI commands, such as the engine and worker threads. `main.ts` supplies the real ones. */
-export interface Parts {
+export interface CliDependencies {
   createEngine(
     scenario: ScenarioDoc,
     options: { readonly history: boolean; readonly checks?: readonly string[] | undefined },
@@ -62,9 +62,9 @@ export interface Parts {
     readonly rewritten: string | null;
   };
   /** Runs one task on a new thread, so that its measurements are not affected by earlier work. */
-  inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
+  inFreshThread<T extends Task>(task: T): Promise<TaskResult<T>>;
   /** Starts a thread that is reused for many jobs of a hunt. */
-  readonly startThread: () => Thread;
+  readonly startThread: () => HuntThread;
   /** The most bytes that a thread's heap can keep alive. */
   readonly heapBytes: number;
   /** How many threads the machine can run at once. */
@@ -73,7 +73,7 @@ export interface Parts {
   runTasks<T extends Task>(
     tasks: Iterable<T>,
     jobs: number,
-    onAnswer: (answer: AnswerOf<T>) => boolean | Promise<boolean>,
+    onAnswer: (answer: TaskResult<T>) => boolean | Promise<boolean>,
     stop?: AbortSignal,
   ): Promise<void>;
   /** Measures the cost of seeking back in a run of this many simulated seconds. `note` gets progress messages. */

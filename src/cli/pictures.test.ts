@@ -5,9 +5,9 @@ import { SHIVIZ_REGEX } from '../engine/export/index.ts';
 import { createEngine, effectsBetween } from '../engine/index.ts';
 import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
-const parts: Parts = {
+const parts: CliDependencies = {
   createEngine,
   effectsBetween,
   checks: CHECKS,

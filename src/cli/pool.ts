@@ -1,7 +1,7 @@
 import type { HuntAnswer, HuntJob, RunJobs } from '../hunt/index.ts';
 
 /** A worker thread that runs one job of a hunt at a time. */
-export interface Thread {
+export interface HuntThread {
   run(job: HuntJob): Promise<HuntAnswer>;
   close(): Promise<unknown>;
 }
@@ -10,14 +10,14 @@ export interface Thread {
  * A pool of threads that are reused for a whole hunt, because a hunt hands out many short lists of jobs and a new thread is slow for its
  * first seconds.
  */
-export class Pool {
-  private readonly threads: Thread[] = [];
-  private readonly idle: Thread[] = [];
+export class HuntThreadPool {
+  private readonly threads: HuntThread[] = [];
+  private readonly idle: HuntThread[] = [];
   private wake = (): void => undefined;
   private failure: Error | null = null;
 
   constructor(
-    private readonly start: () => Thread,
+    private readonly start: () => HuntThread,
     private readonly size: number,
     private readonly stop?: AbortSignal,
   ) {

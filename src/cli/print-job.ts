@@ -4,8 +4,8 @@ import { VERSION } from '../model/release.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
-import type { Args, FlagSpec } from './args.ts';
-import { flagWords } from './args.ts';
+import type { Args, FlagsByName } from './args.ts';
+import { flagsToArgv } from './args.ts';
 import type { Io } from './io.ts';
 import { shellLine } from './shell.ts';
 import { SCENARIO_FLAGS } from './source.ts';
@@ -13,7 +13,7 @@ import { SCENARIO_FLAGS } from './source.ts';
 import { digestOf } from './version.ts';
 
 /** A sweep or a hunt that is to be split into shards for a scheduler. */
-export interface Work {
+export interface ShardedWork {
   readonly command: 'sweep' | 'hunt';
   /** The scenario to run; null for a hunt that draws its own. */
   readonly scenario: ScenarioDoc | null;
@@ -23,7 +23,7 @@ export interface Work {
   readonly threads: number;
 }
 
-export const JOB_FLAGS: FlagSpec = {
+export const SCHEDULER_FLAGS: FlagsByName = {
   '--shards': { value: 'N', about: 'With --print: split the job into this many shards.' },
   '--print': {
     value: 'SCHEDULER',
@@ -35,11 +35,12 @@ export const JOB_FLAGS: FlagSpec = {
   },
 };
 
-export const wantsJob = (args: Args): boolean => Object.keys(JOB_FLAGS).some((flag) => args.has(flag));
+export const wantsSchedulerJob = (args: Args): boolean =>
+  Object.keys(SCHEDULER_FLAGS).some((flag) => args.has(flag));
 
 /** A sharded sweep or hunt, with everything that a scheduler's job file needs. */
 interface Job {
-  readonly command: Work['command'];
+  readonly command: ShardedWork['command'];
   /** The job's name. It differs between jobs, so that their reports do not get mixed up. */
   readonly name: string;
   /** The arguments of each shard, up to `--shard`. All are {@link PLAIN}. */
@@ -74,7 +75,7 @@ const MIB_PER_THREAD = 1_536;
 const GITHUB_STEP_MAX = 21_000;
 
 /** `--shards N --print SCHEDULER`: prints the job file that runs this sweep or hunt on that scheduler, and runs nothing. */
-export async function printJob(work: Work, args: Args, io: Io): Promise<Result<number>> {
+export async function printJob(work: ShardedWork, args: Args, io: Io): Promise<Result<number>> {
   const { command, threads } = work;
   const within = command === 'sweep' ? ' for these seeds' : '';
   const wanted = args.value('--print');
@@ -122,7 +123,7 @@ async function scenarioWords(
 ): Promise<Result<readonly string[]>> {
   // Skip flags that are already passed: a hunt has flags of its own with the same names as a scenario's.
   const own = Object.keys(SCENARIO_FLAGS).filter((flag) => !flags.includes(flag));
-  const typed = [...args.positional, ...flagWords(args, own)];
+  const typed = [...args.positional, ...flagsToArgv(args, own)];
   // A URI may hold a secret, which a link leaves out.
   const isPlain = typed.every((word) => PLAIN.test(word) && !word.includes('://'));
   if (isPlain && libraryDoc(typed[0] ?? '') !== null) return ok(typed);

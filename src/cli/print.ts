@@ -2,8 +2,8 @@ import { AssertionError } from '../base/assert.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { Parts } from './parts.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { CliDependencies } from './parts.ts';
 
 /** How much of a run is fingerprinted for a link without a moment, which plays from the beginning. */
 const BEGINNING_US = 10 * US_PER_S;
@@ -11,11 +11,11 @@ const BEGINNING_US = 10 * US_PER_S;
 const ITEMS_MAX = 100_000;
 
 /** Returns the fingerprint digits of a run up to the moment of its link; null if the scenario cannot be run. */
-export function printOf(
+export function linkFingerprintOf(
   scenario: ScenarioDoc,
   at: SimTime | null,
-  { createEngine }: Pick<Parts, 'createEngine'>,
-): RunPrint | null {
+  { createEngine }: Pick<CliDependencies, 'createEngine'>,
+): LinkFingerprint | null {
   try {
     const built = createEngine(scenario, { history: false });
     if (!built.ok) return null;

@@ -4,12 +4,12 @@ import type { FuzzReport, HistoryReport, RuleId } from '../raft/fuzz.ts';
 import { RULE_IDS } from '../raft/fuzz.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { NO_ARGUMENTS } from './command.ts';
 import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
-import { Counter } from './counter.ts';
+import type { CliDependencies } from './parts.ts';
+import { ProgressCounter } from './counter.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import type { FuzzTask } from './tasks.ts';
 
@@ -19,7 +19,7 @@ const SEEDS_PER_TASK = 50;
 /** The most violations that are listed. With a rule off, hundreds of histories can fail. */
 const SHOWN_MAX = 20;
 
-export const RAFT_FUZZ: Command = {
+export const RAFT_FUZZ_COMMAND: CliCommand = {
   name: 'raft-fuzz',
   summary: 'Check random histories of the Raft core under every fault.',
   ...NO_ARGUMENTS,
@@ -45,7 +45,7 @@ export const RAFT_FUZZ: Command = {
  * Runs random histories of the Raft core under every fault that it must survive. Each is checked at every step, then healed and required to
  * make progress.
  */
-async function raftFuzz(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function raftFuzz(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);
@@ -57,7 +57,12 @@ async function raftFuzz(args: Args, io: Io, parts: Parts): Promise<Result<number
   for (let at = from; at <= to; at += SEEDS_PER_TASK) {
     tasks.push({ kind: 'raft-fuzz', from: at, to: Math.min(to, at + SEEDS_PER_TASK - 1), off: off.value });
   }
-  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), to - from + 1, 'histories');
+  const counter = new ProgressCounter(
+    io,
+    io.errIsTerminal || args.has('--progress'),
+    to - from + 1,
+    'histories',
+  );
   const sums = { histories: 0, committed: 0, terms: 0, confChanges: 0, snapshots: 0, reads: 0, relayed: 0 };
   const broken: HistoryReport[] = [];
   await parts.runTasks(tasks, jobs.value, (report: FuzzReport) => {

@@ -1,15 +1,15 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 
 /** The largest allowed size of a Raft script, which usually has a few hundred lines. */
 const SCRIPT_BYTES = 4 * 1_048_576;
 
-export const RAFT_INTERACTION: Command = {
+export const RAFT_INTERACTION_COMMAND: CliCommand = {
   name: 'raft-interaction',
   summary: 'Run data-driven Raft scripts and compare their output with what they expect.',
   usage: ['<file>…'],
@@ -23,7 +23,7 @@ export const RAFT_INTERACTION: Command = {
   run: raftInteraction,
 };
 
-async function raftInteraction(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function raftInteraction(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const scripts: { readonly path: string; readonly text: string }[] = [];
   for (const path of args.positional) {
     const file = await io.readFile(path, SCRIPT_BYTES);

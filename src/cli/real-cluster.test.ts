@@ -2,16 +2,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { answerText, randomSketch, regionText, storeText } from '../dump/compose.ts';
-import { UNTOUCHED_US } from '../dump/document/config.ts';
+import { pdCtlOutput, randomSketch, regionText, storeText } from '../dump/compose.ts';
+import { FIRST_PD_ROUND_US } from '../dump/document/config.ts';
 import { simulationOf } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
 import { exampleText } from '../dump/example.ts';
-import { holding } from '../dump/questions/fact.ts';
+import { withoutFalse } from '../dump/questions/fact.ts';
 import type { Outage } from '../dump/questions/fact.ts';
-import { loss } from '../dump/questions/loss.ts';
+import { lossFacts } from '../dump/questions/loss.ts';
 import { mergeVerdicts } from '../dump/questions/merge-checker.ts';
-import { add, ascending, idsOf, sum } from '../dump/lists.ts';
+import { addCount, sortedUnique, idsOf, sum } from '../dump/lists.ts';
 import { importedFrom } from '../dump/testing.ts';
 import { engineOf } from '../engine/testing.ts';
 import { MIB } from '../model/settings/setting.ts';
@@ -50,7 +50,7 @@ function troubled(seed: number): string {
   return (
     storeText({ stores, regions }) +
     regionText({ regions }) +
-    answerText('config show', { schedule: { 'enable-cross-table-merge': seed < 3 } })
+    pdCtlOutput('config show', { schedule: { 'enable-cross-table-merge': seed < 3 } })
   );
 }
 
@@ -76,7 +76,7 @@ test('the simulated PD gives each Region the reason of the facts', () => {
   const moments = [
     ...CLUSTERS.map(([, imported]) => [imported, 1] as const),
     ...[1, 4].map((seed) => [importedFrom(troubled(seed)), 1] as const),
-    [importedFrom(storeText(healthy), regionText(healthy)), UNTOUCHED_US] as const,
+    [importedFrom(storeText(healthy), regionText(healthy)), FIRST_PD_ROUND_US] as const,
   ];
   for (const [imported, at] of moments) {
     const engine = started(imported);
@@ -106,15 +106,15 @@ test('the simulated PD gives each Region the reason of the facts', () => {
 });
 
 test.each(CLUSTERS)('in %s, each outage stops the Regions that the facts name', (_, imported) => {
-  const outages = holding(loss(imported)).filter(({ outage }) => outage !== undefined);
+  const outages = withoutFalse(lossFacts(imported)).filter(({ outage }) => outage !== undefined);
   expect(outages).toHaveLength(4);
   for (const { outage, regions } of outages) {
     const engine = started(imported, outage);
     engine.advance(6 * US_PER_S);
     const unled = engine.frame().regions.filter(({ leader }) => leader === 0);
     const already = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
-    expect(ascending(unled.map(({ id }) => imported.regions[id - 1]?.id ?? 0))).toEqual(
-      ascending([...regions, ...already]),
+    expect(sortedUnique(unled.map(({ id }) => imported.regions[id - 1]?.id ?? 0))).toEqual(
+      sortedUnique([...regions, ...already]),
     );
     expect([engine.refusals, engine.report().ok]).toEqual([[], true]);
   }
@@ -126,9 +126,11 @@ test('replicas, leaders and sizes start as in the dump; then PD does what the fa
   const rows = () =>
     engine
       .frame()
-      .regions.map((row) => [ascending(row.stores), row.leader, Math.floor(row.bytes / MIB)] as const);
-  engine.advance(UNTOUCHED_US);
-  expect(rows()).toEqual(imported.regions.map(({ voters, leader, mib }) => [ascending(voters), leader, mib]));
+      .regions.map((row) => [sortedUnique(row.stores), row.leader, Math.floor(row.bytes / MIB)] as const);
+  engine.advance(FIRST_PD_ROUND_US);
+  expect(rows()).toEqual(
+    imported.regions.map(({ voters, leader, mib }) => [sortedUnique(voters), leader, mib]),
+  );
   engine.advance(8 * US_PER_S);
   const later = rows();
   expect(later.filter(([stores, leader]) => stores.includes(6) || leader === 2)).toEqual([]);
@@ -144,7 +146,11 @@ test('load falls on the Regions as their flow does', () => {
   const counts = new Map<string, number>();
   engine.onRecord = ({ event }) => {
     if (event.kind === 'client.invoked')
-      add(counts, `${event.op} ${engine.doc.cluster.splitKeys.filter((key) => key <= event.key).length}`, 1);
+      addCount(
+        counts,
+        `${event.op} ${engine.doc.cluster.splitKeys.filter((key) => key <= event.key).length}`,
+        1,
+      );
   };
   engine.advance(6 * US_PER_S);
   const all = sum([...counts.values()], Number);

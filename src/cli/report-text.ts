@@ -1,9 +1,9 @@
-import { span } from '../dump/words/figures.ts';
+import { formatSpan } from '../dump/words/figures.ts';
 import type { Quantiles } from '../model/quantiles.ts';
 import type { ReaderReport } from '../model/reads.ts';
 import type { Report } from '../model/report.ts';
 import { outcomeText } from './outcome-text.ts';
-import { grouped, milliseconds, seconds, table } from './table.ts';
+import { groupDigits, formatMs, formatMsAsSeconds, formatTable } from './table.ts';
 import { transactionsText } from './transactions-text.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 import { timersText } from '../model/timers.ts';
@@ -16,23 +16,23 @@ export function reportText(report: Report): string {
       ? ''
       : ` (${(report.simMs / report.wallMs).toFixed(2)} s/s)`;
   const sections = [
-    table([
+    formatTable([
       ['scenario', report.scenario],
       ['seed', String(report.seed)],
       ['timers', timersText(report.timers)],
-      ['simulated', seconds(report.simMs)],
-      ['took', report.wallMs === null ? '—' : `${seconds(report.wallMs)}${speed}`],
-      ['events', grouped(report.events)],
+      ['simulated', formatMsAsSeconds(report.simMs)],
+      ['took', report.wallMs === null ? '—' : `${formatMsAsSeconds(report.wallMs)}${speed}`],
+      ['events', groupDigits(report.events)],
       ['fingerprint', report.fingerprint],
       [
         'workload',
-        `${grouped(workload.issued)} issued, ${grouped(workload.acked)} acked, ${grouped(workload.failed)} failed, ${grouped(workload.unknown)} unknown`,
+        `${groupDigits(workload.issued)} issued, ${groupDigits(workload.acked)} acked, ${groupDigits(workload.failed)} failed, ${groupDigits(workload.unknown)} unknown`,
       ],
       ['throughput', throughputText(report.throughput)],
       [
         'operations',
-        `${grouped(operations.splits)} splits, ${grouped(operations.merges)} merges, ${grouped(operations.transfers)} leader transfers; ` +
-          `${grouped(operations.whileWriting)} of them while writes were in flight`,
+        `${groupDigits(operations.splits)} splits, ${groupDigits(operations.merges)} merges, ${groupDigits(operations.transfers)} leader transfers; ` +
+          `${groupDigits(operations.whileWriting)} of them while writes were in flight`,
       ],
       ['downstream', downstreamText(downstream, report.drained)],
       [
@@ -43,7 +43,7 @@ export function reportText(report: Report): string {
       ...(report.rehearsal === null ? [] : [['rehearsal', rehearsalText(report.rehearsal)]]),
       ...(report.recovery === null ? [] : [['recovery', recoveryText(report.recovery)]]),
     ]),
-    table(
+    formatTable(
       [
         ['latency', 'count', 'p50', 'p95', 'p99', 'max'],
         quantileRow('write', report.latency.write),
@@ -57,14 +57,14 @@ export function reportText(report: Report): string {
       ],
       [1, 2, 3, 4, 5],
     ),
-    table(
+    formatTable(
       [
         ['check', 'evaluated', 'violated', ''],
         ...report.checks.map((check) => [
           check.id,
-          grouped(check.evaluations),
-          grouped(check.violations),
-          check.first === null ? '' : `first at ${seconds(check.first.atMs)}: ${check.first.words}`,
+          groupDigits(check.evaluations),
+          groupDigits(check.violations),
+          check.first === null ? '' : `first at ${formatMsAsSeconds(check.first.atMs)}: ${check.first.words}`,
         ]),
       ],
       [1, 2],
@@ -75,8 +75,11 @@ export function reportText(report: Report): string {
   sections.push(...(report.streaming ?? []).map(streamText));
   if (report.incidents.length > 0) {
     sections.push(
-      table(
-        [['incidents', ''], ...report.incidents.map((incident) => [seconds(incident.atMs), incident.words])],
+      formatTable(
+        [
+          ['incidents', ''],
+          ...report.incidents.map((incident) => [formatMsAsSeconds(incident.atMs), incident.words]),
+        ],
         [0],
       ),
     );
@@ -89,21 +92,21 @@ export function reportText(report: Report): string {
 
 /** Formats two tables: what each reader got, and how its reads were served and at what cost. */
 function readersText(readers: readonly ReaderReport[]): string[] {
-  const time = (ms?: number) => (ms === undefined ? '—' : milliseconds(ms));
+  const time = (ms?: number) => (ms === undefined ? '—' : formatMs(ms));
   const got = readers.map(
     ({ id, az, issued, answered, failed, waiting, latency, staleness, longestGapMs }) => [
-      ...[id, az, ...[issued, answered, failed, waiting].map((count) => grouped(count))],
+      ...[id, az, ...[issued, answered, failed, waiting].map((count) => groupDigits(count))],
       ...[latency?.p50Ms, latency?.p99Ms, staleness?.p50Ms, issued === 0 ? undefined : longestGapMs].map(
         time,
       ),
     ],
   );
   const ways = readers.map(({ id, served: { lease, readIndex, follower, stale }, ...rest }) => [
-    ...[id, ...[lease, readIndex, follower, stale, rest.fallbacks].map((count) => grouped(count))],
+    ...[id, ...[lease, readIndex, follower, stale, rest.fallbacks].map((count) => groupDigits(count))],
     ...[bytesText(rest.crossAzBytes), `$${rest.costUsd.toFixed(8)}`],
   ]);
   return [
-    table(
+    formatTable(
       [
         [
           'reader',
@@ -121,7 +124,7 @@ function readersText(readers: readonly ReaderReport[]): string[] {
       ],
       [2, 3, 4, 5, 6, 7, 8, 9],
     ),
-    table(
+    formatTable(
       [
         ['keys served', 'lease', 'read index', 'follower', 'stale', 'fallbacks', 'between zones', 'cost'],
         ...ways,
@@ -134,7 +137,7 @@ function readersText(readers: readonly ReaderReport[]): string[] {
 function streamText(stream: StreamReport): string {
   const { id, scope, barrierRpc, barrierMs, openBarriers, views, restarts, logKeptBytes, rowsRepeated } =
     stream;
-  const time = (ms: number | null = null) => (ms === null ? '—' : seconds(ms));
+  const time = (ms: number | null = null) => (ms === null ? '—' : formatMsAsSeconds(ms));
   const open =
     openBarriers === null
       ? ''
@@ -147,15 +150,15 @@ function streamText(stream: StreamReport): string {
     heldBy ?? '',
   ]);
   return [
-    `streaming cluster ${id}: scope ${scope}, at most ${bytesText(logKeptBytes)} of log, ${grouped(rowsRepeated)} rows repeated`,
-    table(
+    `streaming cluster ${id}: scope ${scope}, at most ${bytesText(logKeptBytes)} of log, ${groupDigits(rowsRepeated)} rows repeated`,
+    formatTable(
       [['view', 'epoch', 'safe epoch', 'age p50', 'age p99', 'changefeed lag', ''], ...rows],
       [1, 2, 3, 4, 5],
     ),
     `barriers by ${barrierRpc === 'unary' ? 'unary calls' : 'stream'}: collected after p50 ${time(barrierMs?.p50)}, p99 ${time(barrierMs?.p99)}${open}`,
     ...restarts.map(
       ({ atMs, cause, tookMs, affected, waiting }) =>
-        `restart at ${seconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${seconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
+        `restart at ${formatMsAsSeconds(atMs)} (${cause}) ${tookMs === null ? 'is not over' : `took ${formatMsAsSeconds(tookMs)}`}: ${(tookMs === null ? waiting : affected).join(', ')}`,
     ),
   ].join('\n');
 }
@@ -164,8 +167,8 @@ function downstreamText(downstream: Report['downstream'], drained: boolean): str
   if (downstream === null) return '—';
   const { compared, missing, extra, stale, equal, wrongTables } = downstream;
   const tables = wrongTables === undefined ? '' : `, ${wrongTables.join(' and ')} unlike upstream`;
-  const differences = `${grouped(missing)} missing, ${grouped(extra)} extra, ${grouped(stale)} stale${tables}`;
-  return `${equal ? 'equal' : 'different'}: ${grouped(compared)} keys compared, ${differences}${drained ? '' : ' (not drained yet)'}`;
+  const differences = `${groupDigits(missing)} missing, ${groupDigits(extra)} extra, ${groupDigits(stale)} stale${tables}`;
+  return `${equal ? 'equal' : 'different'}: ${groupDigits(compared)} keys compared, ${differences}${drained ? '' : ' (not drained yet)'}`;
 }
 
 function rehearsalText({
@@ -184,19 +187,19 @@ function rehearsalText({
     moving: 'not done; the last step came after',
   }[state];
   const parts = [
-    `moved ${grouped(moved)} replicas (planned: ${grouped(plan.replicas)}) with ${bytesText(bytes)}, of which ${bytesText(crossZoneBytes)} between zones`,
-    ...(dropped > 0 ? [`removed ${grouped(dropped)}`] : []),
-    ...(restarted > 0 ? [`restarted ${grouped(restarted)} stores`] : []),
+    `moved ${groupDigits(moved)} replicas (planned: ${groupDigits(plan.replicas)}) with ${bytesText(bytes)}, of which ${bytesText(crossZoneBytes)} between zones`,
+    ...(dropped > 0 ? [`removed ${groupDigits(dropped)}`] : []),
+    ...(restarted > 0 ? [`restarted ${groupDigits(restarted)} stores`] : []),
   ];
-  return `${outcome} ${span(realS * 1_000)} on your clock (planned: at least ${span(plan.leastS * 1_000)}); ${parts.join('; ')}`;
+  return `${outcome} ${formatSpan(realS * 1_000)} on your clock (planned: at least ${formatSpan(plan.leastS * 1_000)}); ${parts.join('; ')}`;
 }
 
 function recoveryText({ way, rpoMs, rtoMs, lostTxns, tornTxns }: NonNullable<Report['recovery']>): string {
-  const lost = `${seconds(rpoMs)} lost (RPO): ${grouped(lostTxns)} transactions gone, ${grouped(tornTxns)} torn`;
+  const lost = `${formatMsAsSeconds(rpoMs)} lost (RPO): ${groupDigits(lostTxns)} transactions gone, ${groupDigits(tornTxns)} torn`;
   if (way === null) return `not recovered; ${lost}`;
   return rtoMs === null
     ? `${way} is not done`
-    : `${way} took ${seconds(rtoMs)} ${way === 'switchover' ? 'without service' : 'from the disaster on'} (RTO); ${lost}`;
+    : `${way} took ${formatMsAsSeconds(rtoMs)} ${way === 'switchover' ? 'without service' : 'from the disaster on'} (RTO); ${lost}`;
 }
 
 function replicationText({
@@ -209,14 +212,14 @@ function replicationText({
   if (entries === 0) return '—';
   const copies = `${(copiesAcrossZone / entries).toFixed(2)} copies of an entry between zones`;
   if (mode === 'leader') return copies;
-  const direct = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${grouped(count)}`);
+  const direct = Object.entries(fallbacks).map(([cause, count]) => `${cause} ${groupDigits(count)}`);
   return `${mode}: ${copies}, ${bytesText(savedBytes)} saved; sent directly: ${direct.join(', ') || 'nothing'}`;
 }
 
 function quantileRow(name: string, quantiles: Quantiles | null): string[] {
   if (quantiles === null) return [name, '—', '—', '—', '—', '—'];
   const { count, p50Ms, p95Ms, p99Ms, maxMs } = quantiles;
-  return [name, grouped(count), ...[p50Ms, p95Ms, p99Ms, maxMs].map(milliseconds)];
+  return [name, groupDigits(count), ...[p50Ms, p95Ms, p99Ms, maxMs].map(formatMs)];
 }
 
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
@@ -233,7 +236,7 @@ function bytesText(bytes: number): string {
 
 function throughputText(throughput: Report['throughput']): string {
   if (throughput === null) return '—';
-  const rate = (perS: number): string => grouped(Math.round(perS));
+  const rate = (perS: number): string => groupDigits(Math.round(perS));
   return (
     `${rate(throughput.opsPerS)} operations/s: ${rate(throughput.readsPerS)} reads/s, ${rate(throughput.writesPerS)} writes/s, ` +
     `over ${throughput.seconds.toFixed(1)} s`

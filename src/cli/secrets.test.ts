@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
-import { packed } from '../scenario/testing.ts';
+import { linkWithPayload } from '../scenario/testing.ts';
 import { cli } from './testing.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
@@ -35,7 +35,7 @@ test.each([
 
 test('a saved document or link opens with a warning, and without the secret', async () => {
   const files = { 'saved.json': JSON.stringify(SAVED) };
-  for (const source of ['saved.json', await packed(JSON.stringify({ fp: '', doc: SAVED }))]) {
+  for (const source of ['saved.json', await linkWithPayload(JSON.stringify({ fp: '', doc: SAVED }))]) {
     const shown = await cli(['show', source], { files });
     expect(shown.err).toContain(
       'dropped from cluster.changefeeds[0].sink, commands[0].sink, beats[0].tryNext',

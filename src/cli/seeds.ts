@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Seeds, Shard } from '../headless/sweep-report.ts';
-import { SEEDS_MAX, WHOLE } from '../headless/sweep-report.ts';
+import { SEEDS_MAX, ALL_SEEDS_SHARD } from '../headless/sweep-report.ts';
 
 const JOBS_MAX = 256;
 
@@ -27,7 +27,7 @@ export function readJobs(text: string | null, standard: number): Result<number> 
 }
 
 export function readShard(text: string | null): Result<Shard> {
-  if (text === null) return ok(WHOLE);
+  if (text === null) return ok(ALL_SEEDS_SHARD);
   const match = /^(\d{1,15})\/(\d{1,15})$/.exec(text);
   const index = Number(match?.[1]);
   const of = Number(match?.[2]);

@@ -5,14 +5,14 @@ import { fileURLToPath } from 'node:url';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { NO_ARGUMENTS } from './command.ts';
 import type { Io } from './io.ts';
-import { listenWithPage } from './page-server.ts';
+import { startPageServer } from './page-server.ts';
 
 const DEFAULT_PORT = '4173';
 
-export const SERVE: Command = {
+export const SERVE_COMMAND: CliCommand = {
   name: 'serve',
   summary: 'Serve the page of an installed package, on this machine only.',
   ...NO_ARGUMENTS,
@@ -34,7 +34,7 @@ async function servePage(args: Args, io: Io): Promise<Result<number>> {
   const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
   if (!existsSync(folder))
     return fail('serve: only an installed package has the page; in a checkout use npm start');
-  const served = await listenWithPage(folder, Number(word));
+  const served = await startPageServer(folder, Number(word));
   if ('problem' in served)
     return fail(`serve: port ${word} ${served.problem}; for another one: raftide serve --port 8080`);
   await io.out(`Raftide is at http://localhost:${served.port}/\n`);

@@ -8,15 +8,15 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { openMetrics } from '../engine/metrics/openmetrics.ts';
 import { engineOf, storyOf } from '../engine/testing.ts';
-import type { Served } from './io.ts';
-import { serve } from './serve.ts';
+import type { RunningServer } from './io.ts';
+import { serveMetrics } from './serve.ts';
 
 /** True if Prometheus is not installed. `.ci/run` installs it, and sets `NEEDS_PROGRAMS` so that no test is skipped. */
 const absent = spawnSync('prometheus', ['--version']).error !== undefined;
 const skipped = absent && env['NEEDS_PROGRAMS'] === undefined;
 
-async function served(text: () => string): Promise<Served> {
-  const answer = await serve(0, text);
+async function served(text: () => string): Promise<RunningServer> {
+  const answer = await serveMetrics(0, text);
   if ('problem' in answer) throw new Error(answer.problem);
   return answer;
 }
@@ -25,7 +25,7 @@ test('answers at /metrics, and says when a port is taken', async () => {
   const { port, close } = await served(() => '# EOF\n');
   expect(await (await fetch(`http://127.0.0.1:${port}/metrics`)).text()).toBe('# EOF\n');
   expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(404);
-  expect(await serve(port, () => '')).toEqual({ problem: 'is taken' });
+  expect(await serveMetrics(port, () => '')).toEqual({ problem: 'is taken' });
   close();
 });
 

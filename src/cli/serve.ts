@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { RequestListener } from 'node:http';
-import type { Served } from './io.ts';
+import type { RunningServer } from './io.ts';
 
 const TYPE = 'application/openmetrics-text; version=1.0.0; charset=utf-8';
 const PROBLEMS: Readonly<Record<string, string>> = {
@@ -9,8 +9,11 @@ const PROBLEMS: Readonly<Record<string, string>> = {
 };
 
 /** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. */
-export function serve(port: number, text: () => string): Promise<Served | { readonly problem: string }> {
-  return listen(port, (request, response) => {
+export function serveMetrics(
+  port: number,
+  text: () => string,
+): Promise<RunningServer | { readonly problem: string }> {
+  return listenOnLocalhost(port, (request, response) => {
     const found = request.url === '/metrics';
     response.writeHead(found ? 200 : 404, { 'content-type': TYPE });
     response.end(found ? text() : '');
@@ -18,10 +21,10 @@ export function serve(port: number, text: () => string): Promise<Served | { read
 }
 
 /** Starts an HTTP server that listens on localhost only. */
-export function listen(
+export function listenOnLocalhost(
   port: number,
   answer: RequestListener,
-): Promise<Served | { readonly problem: string }> {
+): Promise<RunningServer | { readonly problem: string }> {
   const server = createServer(answer);
   return new Promise((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => {

@@ -1,16 +1,16 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { plain, toSparse } from '../scenario/document/sparse.ts';
+import { cloneAsJson, toSparse } from '../scenario/document/sparse.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './source.ts';
 
-export const SHOW: Command = {
+export const SHOW_COMMAND: CliCommand = {
   name: 'show',
   summary: "Print a scenario's document as JSON.",
-  ...ONE_SCENARIO,
+  ...ONE_SCENARIO_USAGE,
   flags: {
     ...ONE_RUN_FLAGS,
     '--json': { about: 'Has no effect: the output is always JSON.' },
@@ -24,6 +24,8 @@ async function show(args: Args, io: Io): Promise<Result<number>> {
   const source = await loadRun(args, io);
   if (!source.ok) return source;
   const { scenario } = source.value;
-  await io.out(`${JSON.stringify(args.has('--full') ? plain(scenario) : toSparse(scenario), null, 2)}\n`);
+  await io.out(
+    `${JSON.stringify(args.has('--full') ? cloneAsJson(scenario) : toSparse(scenario), null, 2)}\n`,
+  );
   return ok(EXIT_OK);
 }

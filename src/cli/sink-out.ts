@@ -2,7 +2,7 @@ import type { Io } from './io.ts';
 import type { HeadlessEngine } from './parts.ts';
 
 /** Creates the folder of `--sink-out` before the run begins. Returns an error message, or null. */
-export async function prepareOut(folder: string | null, io: Io): Promise<string | null> {
+export async function prepareSinkFolder(folder: string | null, io: Io): Promise<string | null> {
   if (folder === null) return null;
   // An unset shell variable gives an empty name, which would write to the root of the file system.
   if (folder.trim() === '') return '--sink-out: expected the name of a folder, got nothing';
@@ -17,7 +17,7 @@ export async function prepareOut(folder: string | null, io: Io): Promise<string 
  * `--sink-out DIR`: saves what changefeeds wrote to queues, object stores and databases as files in that folder. Returns an error message,
  * or null.
  */
-export async function writeOut(
+export async function writeSinkFiles(
   folder: string | null,
   engine: Pick<HeadlessEngine, 'written'>,
   io: Pick<Io, 'writeFile' | 'err'>,

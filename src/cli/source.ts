@@ -7,8 +7,8 @@ import type { SimTime } from '../model/time.ts';
 import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
 import { newScenario } from '../scenario/builder/presets.ts';
-import { clickIndexes } from '../scenario/document/commands.ts';
-import { batchEndOf } from '../scenario/document/continuation.ts';
+import { addedCommandIndexes } from '../scenario/document/commands.ts';
+import { headlessEndOf } from '../scenario/document/continuation.ts';
 import { originalOf } from '../scenario/library/original.ts';
 import { scenarioAt } from '../scenario/link/address.ts';
 import type { Address, Link } from '../scenario/link/address.ts';
@@ -22,15 +22,15 @@ import { parseScenarioText } from '../scenario/document/parse.ts';
 import { timersOf } from '../scenario/document/timers.ts';
 import { withChanges } from '../scenario/document/variant.ts';
 import { momentWithTimers, withTimers } from '../scenario/document/with-timers.ts';
-import { GUARDED_RULES, stagesRace } from '../scenario/rules/index.ts';
-import { isAbout, withAndWithout } from '../scenario/rules/with-and-without.ts';
+import { GUARDED_RULES, storyShowsRule } from '../scenario/rules/index.ts';
+import { isScenarioForRule, withAndWithoutRule } from '../scenario/rules/with-and-without.ts';
 import { withPathHint } from '../scenario/trade-off/fields.ts';
-import type { Args, FlagSpec } from './args.ts';
+import type { Args, FlagsByName } from './args.ts';
 import type { Io } from './io.ts';
 import { readLink } from './link.ts';
 
 /** The arguments of a command that takes one scenario. */
-export const ONE_SCENARIO = {
+export const ONE_SCENARIO_USAGE = {
   usage: ['<scenario>'],
   arguments: { '<scenario>': 'A story of the library, a JSON file, or a link.' },
   words: [1, 1],
@@ -60,15 +60,15 @@ export const SCENARIO_FLAGS = {
     repeats: true,
     about: "Add an action with its time, such as 'at=5s splitRegion region=3'; `raftide actions` lists them.",
   },
-} satisfies FlagSpec;
+} satisfies FlagsByName;
 
 /** Flags of the commands that show one run, which may be a seed of `sweep --nemesis`. */
-export const ONE_RUN_FLAGS: FlagSpec = {
+export const ONE_RUN_FLAGS: FlagsByName = {
   ...SCENARIO_FLAGS,
   '--nemesis': { about: 'Add the random faults and actions that `sweep --nemesis` adds for this seed.' },
 };
 
-export interface Source {
+export interface LoadedScenario {
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
   /** What the scenario's link says about its sender's run. `NO_ORIGIN` if there is no link, or if flags change the run. */
@@ -92,12 +92,12 @@ interface LoadOptions {
 }
 
 /** Loads the scenario that `word` names (a library id, a JSON file or a link), and applies the flags to it. */
-export async function loadSource(
+export async function loadScenario(
   word: string,
   args: Args,
   io: Io,
   { breaksRule = false }: LoadOptions = {},
-): Promise<Result<Source>> {
+): Promise<Result<LoadedScenario>> {
   const saved = await find(word, io);
   const found = saved.ok && breaksRule ? withoutBrokenRule(saved.value, io) : saved;
   if (!found.ok) return found;
@@ -114,23 +114,26 @@ export async function loadSource(
   if (faulty !== null) return fail(faulty);
   const origin = CHANGING_FLAGS.some((flag) => args.has(flag)) ? NO_ORIGIN : timed.value.origin;
   const { viewpoint } = timed.value;
-  const clicks = clickIndexes(scenario.value.commands, originalOf(timed.value.scenario, viewpoint.clicks));
+  const clicks = addedCommandIndexes(
+    scenario.value.commands,
+    originalOf(timed.value.scenario, viewpoint.clicks),
+  );
   return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
 }
 
 /** For a link with `break`, switches that rule off: in the link's own run if the rule concerns it, and otherwise in the rule's story. */
-function withoutBrokenRule(source: Source, io: Io): Result<Source> {
+function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
   const rule = GUARDED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
-  const isOwn = isAbout(rule, source.scenario);
-  const sides = withAndWithout(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
+  const isOwn = isScenarioForRule(rule, source.scenario);
+  const sides = withAndWithoutRule(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
   if (!sides.ok) return sides;
   io.err(`note: the link shows ${isOwn ? 'this run' : rule.story} without ${rule.id}\n`);
   return ok({ ...source, scenario: sides.value.broken, origin: NO_ORIGIN });
 }
 
 /** Converts the scenario to the timers that `--timers` names. */
-function onTimers(source: Source, args: Args, io: Io): Result<Source> {
+function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScenario> {
   const given = args.value('--timers');
   if (given === null) return ok(source);
   const name = TIMERS_NAMES.find((each) => each === given);
@@ -143,7 +146,7 @@ function onTimers(source: Source, args: Args, io: Io): Result<Source> {
     io.err('note: an imported cluster keeps its own timers\n');
     return ok(source);
   }
-  if (name === 'production' && stagesRace(scenario.id))
+  if (name === 'production' && storyShowsRule(scenario.id))
     io.err(`note: ${scenario.id} stages a race on fast timers; on production timers it may not happen\n`);
   const at = viewpoint.at === null ? null : momentWithTimers(scenario, timers, viewpoint.at);
   return ok({
@@ -158,8 +161,12 @@ function onTimers(source: Source, args: Args, io: Io): Result<Source> {
  * Loads the scenario of the command line. With `--nemesis` it gets all the commands that a sweep adds for its seed, and ends where that
  * sweep's run does.
  */
-export async function loadRun(args: Args, io: Io, options: LoadOptions = {}): Promise<Result<Source>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io, options);
+export async function loadRun(
+  args: Args,
+  io: Io,
+  options: LoadOptions = {},
+): Promise<Result<LoadedScenario>> {
+  const source = await loadScenario(args.positional[0] ?? '', args, io, options);
   if (!source.ok || !args.has('--nemesis')) return source;
   const trial = runTrial(source.value.scenario, {
     nemesis: true,
@@ -174,7 +181,7 @@ export async function loadRun(args: Args, io: Io, options: LoadOptions = {}): Pr
   return ok({ ...source.value, scenario, viewpoint, origin: NO_ORIGIN, isTrial: true });
 }
 
-function linked({ address, origin, droppedSecrets }: Link): Result<Source> {
+function linked({ address, origin, droppedSecrets }: Link): Result<LoadedScenario> {
   const { kind } = address;
   if (kind === 'layouts' || kind === 'hunt')
     return fail(`link: expected one run; this link is for \`raftide ${kind}\``);
@@ -193,7 +200,7 @@ function scenarioOf(address: Address): ScenarioDoc | null {
   return address.kind === 'new' ? newScenario('') : scenarioAt(address);
 }
 
-async function find(word: string, io: Io): Promise<Result<Source>> {
+async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
   const link = await readLink(word, io);
   if (!link.ok) return link;
   if (link.value !== null) return linked(link.value);
@@ -214,7 +221,7 @@ async function find(word: string, io: Io): Promise<Result<Source>> {
     : scenario;
 }
 
-function override({ scenario: start, viewpoint }: Source, args: Args): Result<ScenarioDoc> {
+function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): Result<ScenarioDoc> {
   const changed = withChanges(start, {
     set: args.all('--set'),
     on: args.all('--on'),
@@ -232,14 +239,14 @@ function override({ scenario: start, viewpoint }: Source, args: Args): Result<Sc
     }
     scenario = { ...scenario, seed: Number(seed) };
   }
-  const until = readMoment('--until', args);
+  const until = readTimeFlag('--until', args);
   if (!until.ok) return until;
-  const untilUs = until.value ?? batchEndOf(scenario, viewpoint.at);
+  const untilUs = until.value ?? headlessEndOf(scenario, viewpoint.at);
   return ok(untilUs === scenario.untilUs ? scenario : { ...scenario, untilUs });
 }
 
 /** Parses the simulated time of a flag such as `--until 60s`; null if the flag is not given. */
-export function readMoment(flag: string, args: Args, least = 1): Result<SimTime | null> {
+export function readTimeFlag(flag: string, args: Args, least = 1): Result<SimTime | null> {
   const text = args.value(flag);
   if (text === null) return ok(null);
   const at = parseDuration(text);

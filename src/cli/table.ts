@@ -1,5 +1,5 @@
 /** Formats rows as aligned columns, two spaces apart. The columns whose indexes are in `right` are right-aligned. */
-export function table(rows: readonly (readonly string[])[], right: readonly number[] = []): string {
+export function formatTable(rows: readonly (readonly string[])[], right: readonly number[] = []): string {
   const widths: number[] = [];
   for (const row of rows)
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);
@@ -14,12 +14,12 @@ export function table(rows: readonly (readonly string[])[], right: readonly numb
 }
 
 /** Formats a number with its digits in groups of three: `1234567` as `1 234 567`. */
-export function grouped(value: number): string {
+export function groupDigits(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ' ');
 }
 
 /** Wraps text at spaces so that no line is longer than `width`. Lines after the first are indented by `indent`. */
-export function wrap(text: string, width: number, indent: number): string {
+export function wrapText(text: string, width: number, indent: number): string {
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' ')) {
@@ -34,10 +34,10 @@ export function wrap(text: string, width: number, indent: number): string {
   return lines.join(`\n${' '.repeat(indent)}`);
 }
 
-export function milliseconds(ms: number): string {
+export function formatMs(ms: number): string {
   return `${ms.toFixed(ms < 100 ? 2 : 0)} ms`;
 }
 
-export function seconds(ms: number): string {
+export function formatMsAsSeconds(ms: number): string {
   return `${(ms / 1_000).toFixed(3)} s`;
 }

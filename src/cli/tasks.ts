@@ -1,19 +1,19 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
 import { playPoint } from '../engine/figures/play-point.ts';
-import type { Shown, Trial } from '../engine/index.ts';
+import type { ExhibitResult, Trial } from '../engine/index.ts';
 import { doHuntJob, exhibitRun, playLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';
-import { doSweep } from '../headless/sweep.ts';
+import { runSweepTask } from '../headless/sweep.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
-import type { PointAnswer } from '../model/trade-off.ts';
+import type { PointResults } from '../model/trade-off.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench/raft.ts';
-import { doInspect, type InspectAnswer, type InspectTask } from './inspect.ts';
+import { runInspectTask, type InspectAnswer, type InspectTask } from './inspect.ts';
 import type { BenchFigure } from './parts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
+import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 
 /** A task that runs random histories of the Raft core, for the seeds `from` to `to` inclusive. */
 export interface FuzzTask {
@@ -43,7 +43,7 @@ export interface LayoutTask {
 }
 
 /** A task that runs one point of a trade-off curve, for `vary`. */
-export interface PointTask {
+export interface VaryPointTask {
   readonly kind: 'point';
   readonly scenario: ScenarioDoc;
 }
@@ -59,7 +59,7 @@ export interface RaftBenchTask {
 export type SweepAnswer = Result<Trial>;
 
 /** The result of an exhibit task, with the ids of the violated checks. */
-export type ExhibitAnswer = Result<Shown>;
+export type ExhibitAnswer = Result<ExhibitResult>;
 
 /** A piece of long work that a worker thread can do. Tasks and their results are plain data. */
 export type Task =
@@ -68,10 +68,10 @@ export type Task =
   | ExhibitTask
   | HuntTask
   | LayoutTask
-  | PointTask
+  | VaryPointTask
   | RaftBenchTask
   | InspectTask;
-export type AnswerOf<T extends Task> = T extends FuzzTask
+export type TaskResult<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
     ? BenchFigure | null
@@ -80,16 +80,16 @@ export type AnswerOf<T extends Task> = T extends FuzzTask
       : T extends HuntTask
         ? HuntAnswer
         : T extends LayoutTask
-          ? LayoutAnswer
-          : T extends PointTask
-            ? PointAnswer
+          ? LayoutJobResult
+          : T extends VaryPointTask
+            ? PointResults
             : T extends InspectTask
               ? InspectAnswer
               : SweepAnswer;
 
 /** Runs one task on the current thread. */
-export function doTask<T extends Task>(task: T): AnswerOf<T>;
-export function doTask(task: Task): AnswerOf<Task> {
+export function doTask<T extends Task>(task: T): TaskResult<T>;
+export function doTask(task: Task): TaskResult<Task> {
   switch (task.kind) {
     case 'raft-fuzz':
       return fuzz({ from: task.from, to: task.to + 1, off: task.off });
@@ -104,9 +104,9 @@ export function doTask(task: Task): AnswerOf<Task> {
     case 'point':
       return playPoint(task.scenario);
     case 'inspect':
-      return doInspect(task);
+      return runInspectTask(task);
     case 'sweep':
-      return doSweep(task);
+      return runSweepTask(task);
   }
 }
 

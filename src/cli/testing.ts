@@ -11,8 +11,8 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
-import type { HeadlessEngine, Parts } from './parts.ts';
-import type { AnswerOf, Task } from './tasks.ts';
+import type { HeadlessEngine, CliDependencies } from './parts.ts';
+import type { TaskResult, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
 /** A fake engine that advances in steps of a second, and whose report echoes the scenario that it was given. */
@@ -149,7 +149,7 @@ class FakeEngine implements HeadlessEngine {
   }
 }
 
-export interface Outcome {
+export interface CliResult {
   readonly code: number;
   readonly out: string;
   readonly err: string;
@@ -172,7 +172,7 @@ export async function cli(
     /** Simulates Ctrl-C after this many tasks are done. */
     interruptAfter?: number;
   } = {},
-): Promise<Outcome> {
+): Promise<CliResult> {
   let out = '';
   let err = '';
   let clock = 0;
@@ -216,7 +216,7 @@ export async function cli(
     cpuMs: () => (cpu += 400),
     sleep: () => Promise.resolve(),
   };
-  const parts: Parts = {
+  const parts: CliDependencies = {
     effectsBetween: options.real === true ? effectsBetween : () => ok([]),
     createEngine: (scenario, wanted) => {
       scenarios.push(scenario);
@@ -239,7 +239,7 @@ export async function cli(
           : Promise.resolve(doTask<T>(task));
       if (task.kind !== 'raft-bench') throw new Error('only rows of the benchmark are measured so');
       const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s', etcd: null, raftRs: null };
-      return Promise.resolve(figure as AnswerOf<T>);
+      return Promise.resolve(figure as TaskResult<T>);
     },
     startThread: () => ({
       run: (job) => {

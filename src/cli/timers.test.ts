@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { askedFor } from '../headless/commands.ts';
+import { userCommandTexts } from '../headless/commands.ts';
 import type { SweepReport } from '../headless/sweep-report.ts';
 import type { Report } from '../model/report.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -44,7 +44,7 @@ test('the times of other flags are taken as given, and the stretched script is s
   const { out } = await real('show', 'a-store-dies', ...PRODUCTION, ...kill, '--full', '--json');
   const scenario = JSON.parse(out) as ScenarioDoc;
   expect(scenario.commands.map(({ at }) => at)).toEqual([5_000_000, 37_500_000, 70_000_000]);
-  expect([...askedFor(scenario)]).toEqual(['at=5s kill process=store-1']);
+  expect([...userCommandTexts(scenario)]).toEqual(['at=5s kill process=store-1']);
 });
 
 test('the moment of a link moves with its timers, there and back', async () => {

@@ -6,16 +6,16 @@ import { didYouMean } from '../scenario/nearest.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { TRACE_KINDS } from '../scenario/document/trace-kinds.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { CHECKS_FLAG } from './flags.ts';
-import type { DriveOptions } from './drive.ts';
-import { drive } from './drive.ts';
+import type { RunScenarioOptions } from './drive.ts';
+import { runScenario } from './drive.ts';
 import type { Io } from './io.ts';
 import { readChecks } from './judged-by.ts';
-import type { Parts } from './parts.ts';
-import { jsonOf, perfetto, record, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
-import type { Source } from './source.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
+import type { CliDependencies } from './parts.ts';
+import { jsonOf, perfetto, recordForExport, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
+import type { LoadedScenario } from './source.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './source.ts';
 
 /** How many characters of output are buffered before they are written: enough to be fast, and few enough to use little memory. */
 const CHUNK_CHARS = 65_536;
@@ -24,10 +24,10 @@ const CHUNK_LINES = 500;
 /** The values of `trace --format`. `text` and `jsonl` are written during the run; the others need the whole run first. */
 const FORMATS = ['text', 'jsonl', 'perfetto', 'shiviz', 'jepsen'];
 
-export const TRACE: Command = {
+export const TRACE_COMMAND: CliCommand = {
   name: 'trace',
   summary: 'Run a scenario to its end and print what happened.',
-  ...ONE_SCENARIO,
+  ...ONE_SCENARIO_USAGE,
   flags: {
     ...ONE_RUN_FLAGS,
     '--kinds': {
@@ -47,7 +47,7 @@ export const TRACE: Command = {
 };
 
 /** Prints the trace, one record a line. Nothing is printed but the trace, so that other programs can read it. */
-async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);
@@ -73,7 +73,7 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
     chars = 0;
     await io.out(text);
   };
-  const report = await drive(source.value.scenario, parts, io, {
+  const report = await runScenario(source.value.scenario, parts, io, {
     ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
@@ -98,12 +98,12 @@ const CUT_SHORT = {
 
 async function clientHistory(
   scenario: ScenarioDoc,
-  how: DriveOptions,
+  how: RunScenarioOptions,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
 ): Promise<Result<number>> {
   let lines = (): readonly string[] => [];
-  const report = await drive(scenario, parts, io, {
+  const report = await runScenario(scenario, parts, io, {
     ...how,
     atStart: (engine) => {
       const history = engine.clientHistory();
@@ -126,11 +126,11 @@ async function writeLines(lines: readonly string[], io: Io): Promise<void> {
 
 async function picture(
   format: 'perfetto' | 'shiviz',
-  { scenario }: Source,
+  { scenario }: LoadedScenario,
   kinds: ReadonlySet<string> | null,
   io: Io,
 ): Promise<Result<number>> {
-  const recording = record(scenario);
+  const recording = recordForExport(scenario);
   if (!recording.ok) return recording;
   const lines = format === 'perfetto' ? perfetto(recording.value, kinds) : shiviz(recording.value, kinds);
   await writeLines(lines, io);
@@ -138,7 +138,7 @@ async function picture(
   return ok(recording.value.ok ? 0 : 1);
 }
 
-function textLine(each: TraceRecord, parts: Parts): string {
+function textLine(each: TraceRecord, parts: CliDependencies): string {
   return `${formatMoment(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${parts.describe(each)}\n`;
 }
 

@@ -1,6 +1,6 @@
 import type { TransactionsReport } from '../model/txn.ts';
-import { PROTOCOLS } from '../model/words/clients.ts';
-import { grouped, milliseconds, seconds, table } from './table.ts';
+import { COMMIT_PROTOCOL_TEXT } from '../model/words/clients.ts';
+import { groupDigits, formatMs, formatMsAsSeconds, formatTable } from './table.ts';
 
 const REASONS = {
   conflict: 'write conflict',
@@ -18,7 +18,7 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
   ) =>
     (Object.keys(names) as K[])
       .filter((key) => counts[key] > 0)
-      .map((key) => `${grouped(counts[key])} by ${names[key]}`)
+      .map((key) => `${groupDigits(counts[key])} by ${names[key]}`)
       .join(', ') || 'none';
   const waits =
     lockWait === null
@@ -26,28 +26,32 @@ export function transactionsText({ committed, aborted, lockWait, named }: Transa
       : [
           [
             'lock waits',
-            `${grouped(lockWait.count)}, median ${milliseconds(lockWait.p50Ms)}, longest ${milliseconds(lockWait.maxMs)}`,
+            `${groupDigits(lockWait.count)}, median ${formatMs(lockWait.p50Ms)}, longest ${formatMs(lockWait.maxMs)}`,
           ],
         ];
-  const totals = table(
-    [['committed', counted(committed, PROTOCOLS)], ['aborted', counted(aborted, REASONS)], ...waits],
+  const totals = formatTable(
+    [
+      ['committed', counted(committed, COMMIT_PROTOCOL_TEXT)],
+      ['aborted', counted(aborted, REASONS)],
+      ...waits,
+    ],
     [],
   );
   const rows = named.map((txn) => [
     txn.id,
     stateText(txn),
-    txn.endedAtMs === null ? '—' : seconds(txn.endedAtMs),
-    milliseconds(txn.heldMs),
+    txn.endedAtMs === null ? '—' : formatMsAsSeconds(txn.endedAtMs),
+    formatMs(txn.heldMs),
   ]);
   return [
     totals,
     ...(rows.length === 0
       ? []
-      : [table([['transaction', 'state', 'ended at', 'held the resolved ts'], ...rows], [2, 3])]),
+      : [formatTable([['transaction', 'state', 'ended at', 'held the resolved ts'], ...rows], [2, 3])]),
   ];
 }
 
 function stateText({ state, protocol, error }: TransactionsReport['named'][number]): string {
-  if (protocol !== null) return `${state} by ${PROTOCOLS[protocol]}`;
+  if (protocol !== null) return `${state} by ${COMMIT_PROTOCOL_TEXT[protocol]}`;
   return error === null ? state : `${state} by ${REASONS[error]}`;
 }

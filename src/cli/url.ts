@@ -2,22 +2,22 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { baseOf } from '../headless/link-base.ts';
 import { formatMoment } from '../model/time.ts';
-import { openEndOf } from '../scenario/document/continuation.ts';
+import { interactiveEndOf } from '../scenario/document/continuation.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { isLook, isTool, SELECTION, TOOLS } from '../scenario/link/viewpoint.ts';
 import type { Args } from './args.ts';
-import type { Command } from './command.ts';
+import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
 import { BASE_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
-import { printOf } from './print.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO, readMoment, type Source } from './source.ts';
+import type { CliDependencies } from './parts.ts';
+import { linkFingerprintOf } from './print.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE, readTimeFlag, type LoadedScenario } from './source.ts';
 
-export const URL_COMMAND: Command = {
+export const URL_COMMAND: CliCommand = {
   name: 'url',
   summary: 'Print the link that shows a run in the page.',
-  ...ONE_SCENARIO,
+  ...ONE_SCENARIO_USAGE,
   flags: {
     ...ONE_RUN_FLAGS,
     '--at': { value: 'TIME', about: 'Open the page at this simulated time, such as 12.5s.' },
@@ -38,14 +38,14 @@ export const URL_COMMAND: Command = {
  * Returns the course step that the scenario's link names, unless a flag other than `--base` is given. A step's short link keeps its stop or
  * question, but is valid only for an unchanged run.
  */
-function unchangedStep({ step }: Source, args: Args) {
+function unchangedStep({ step }: LoadedScenario, args: Args) {
   return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;
 }
 
-async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const source = await loadRun(args, io);
   if (!source.ok) return source;
-  const at = readMoment('--at', args, 0);
+  const at = readTimeFlag('--at', args, 0);
   if (!at.ok) return at;
   const selection = args.value('--sel');
   if (selection !== null && !SELECTION.test(selection)) {
@@ -63,7 +63,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   } = source.value;
   const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
-  if (moment !== null && moment > openEndOf(scenario))
+  if (moment !== null && moment > interactiveEndOf(scenario))
     io.err(
       `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
@@ -78,7 +78,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
           ...(look === null ? {} : { look }),
           ...(opened === undefined ? {} : { tool: opened }),
         },
-        printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
+        linkFingerprintOf({ ...scenario, untilUs: interactiveEndOf(scenario) }, moment, parts),
       ),
     { packsOrigin: true },
   );

@@ -1,16 +1,16 @@
 import { must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import { printable } from '../base/text.ts';
-import { checkedPlan, englishReport } from '../headless/vary.ts';
+import { checkedVaryPlan, englishReport } from '../headless/vary.ts';
 import {
-  flatnessOf,
-  hiddenBounds,
+  flatCurveReasonOf,
+  hiddenLowerBounds,
   isLowerBound,
   PLOTTED_IDS,
   type PlottedId,
-  type PointAnswer,
+  type PointResults,
 } from '../model/trade-off.ts';
-import { flatWords, pointWords } from '../model/words/point.ts';
+import { flatCurveWords, pointWords } from '../model/words/point.ts';
 import { formatSeconds } from '../scenario/actions/index.ts';
 import { timersOf } from '../scenario/document/timers.ts';
 import { designOf } from '../scenario/library/design-of.ts';
@@ -21,20 +21,20 @@ import type { VaryPlan } from '../scenario/trade-off/plan.ts';
 import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/report.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
 import type { Args } from './args.ts';
-import { EXIT_FAILED, EXIT_OK, type Command } from './command.ts';
-import { Counter } from './counter.ts';
+import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
+import { ProgressCounter } from './counter.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { Parts } from './parts.ts';
+import type { CliDependencies } from './parts.ts';
 import { readJobs } from './seeds.ts';
-import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from './source.ts';
-import { table } from './table.ts';
+import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './source.ts';
+import { formatTable } from './table.ts';
 
-export const VARY: Command = {
+export const VARY_COMMAND: CliCommand = {
   name: 'vary',
   summary: 'Run a scenario once for each value of a setting, beside its alternative.',
   details: `Each point is a whole run on one seed. Without --over it runs the story's dial; ${DIAL_IDS.join(', ')} have one. It exits with 1 if a point is broken, or none was judged.`,
-  ...ONE_SCENARIO,
+  ...ONE_SCENARIO_USAGE,
   usage: ['<scenario> [--over PATH=V1,V2,…] [--against FLAGS]'],
   flags: {
     ...SCENARIO_FLAGS,
@@ -61,7 +61,7 @@ export const VARY: Command = {
   run: vary,
 };
 
-async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   if (args.has('--json') && args.has('--csv')) return fail('expected --json or --csv, not both');
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
@@ -70,8 +70,8 @@ async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
 
   const { runs, warnings } = plan.value;
   for (const { is, about } of warnings) io.err(`warning: ${printable(pointWords[is](about))}\n`);
-  const answers: PointAnswer[] = [];
-  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
+  const answers: PointResults[] = [];
+  const counter = new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
   await parts.runTasks(
     runs.map((scenario) => ({ kind: 'point', scenario }) as const),
     jobs.value,
@@ -96,12 +96,12 @@ async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
 
 /** Reads the plan of `vary`. A link to the page's Trade-off supplies the defaults of the flags. */
 async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+  const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
   const { scenario, viewpoint } = source.value;
   const linked = parseVary(viewpoint.vary ?? '');
   if (!linked.ok) return fail(`link: vary: ${linked.error}`);
-  return checkedPlan(scenario, viewpoint.clicks ?? [], {
+  return checkedVaryPlan(scenario, viewpoint.clicks ?? [], {
     over: args.has('--over') ? args.all('--over') : linked.value.over,
     against: args.value('--against') ?? linked.value.against,
     figures: args.value('--figures') ?? linked.value.figures,
@@ -143,10 +143,12 @@ const amount = (value: number) => value.toFixed(value < 100 && !Number.isInteger
 
 function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[] {
   const own = points.filter(({ line }) => line === 'own');
-  const flat = flatnessOf(own, figures);
+  const flat = flatCurveReasonOf(own, figures);
   if (flat === null) return [];
   const words =
-    'id' in flat ? flatWords[flat.is](flat.id, amount(flat.least), amount(flat.most)) : flatWords[flat.is];
+    'id' in flat
+      ? flatCurveWords[flat.is](flat.id, amount(flat.least), amount(flat.most))
+      : flatCurveWords[flat.is];
   return [own.length < points.length ? `line own: ${words}` : words];
 }
 
@@ -159,7 +161,9 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
   };
   const notes = notesOn(plan);
   const added =
-    plan.request.figures === undefined ? points.flatMap((point) => hiddenBounds(point, plan.figures)) : [];
+    plan.request.figures === undefined
+      ? points.flatMap((point) => hiddenLowerBounds(point, plan.figures))
+      : [];
   const columns = [...plan.figures, ...new Set(added)];
   const rows = points.map((point) => [
     printable(point.value),
@@ -173,7 +177,7 @@ function text(plan: VaryPlan, { points }: VaryReport): string {
     `value: ${plan.dial === 'fr-vs-leader' ? 'replicas in each zone' : plan.over.join(', with ')}`,
     ...(baseline === undefined ? [] : [`baseline: ${baseline}`]),
     '',
-    table(
+    formatTable(
       [['value', 'line', ...columns, 'status'], ...rows],
       columns.map((_, i) => i + 2),
     ),

@@ -2,12 +2,12 @@ import type { Endpoint, Remote } from 'comlink';
 import { wrap } from 'comlink';
 import type { Result } from '../base/result.ts';
 import { fail } from '../base/result.ts';
-import { NOTHING_FOLLOWED } from '../model/committed.ts';
-import type { Committed, Followed } from '../model/committed.ts';
-import type { Answer } from './mirror.ts';
-import type { WorkerEnd } from './sqlite-worker.ts';
+import { SQL_HISTORY_START } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import type { QueryResult } from './mirror.ts';
+import type { SqliteWorkerApi } from './sqlite-worker.ts';
 
-export type { Answer } from './mirror.ts';
+export type { QueryResult } from './mirror.ts';
 
 /** The timeout of a query. It is longer than any query over a few thousand rows takes. */
 const QUERY_MS = 2_000;
@@ -21,37 +21,37 @@ interface WorkerPort extends Endpoint {
  * Returns the transactions that the simulated database committed after `since`, up to the playhead; null if the database does not exist
  * then.
  */
-export type Source = (since: Followed) => Promise<Committed | null>;
+export type TransactionSource = (since: SqlHistoryPosition) => Promise<SqlHistory | null>;
 
 /** A SQLite instance that mirrors the rows of a simulated database. */
 export interface Database {
   /** Runs a SQL query against the database's state at the playhead. */
-  query(text: string): Promise<Result<Answer>>;
+  query(text: string): Promise<Result<QueryResult>>;
   close(): void;
 }
 
-export function openDatabase(startWorker: () => WorkerPort, source: Source): Database {
+export function openDatabase(startWorker: () => WorkerPort, source: TransactionSource): Database {
   return new Client(startWorker, source);
 }
 
 class Client implements Database {
   private worker: WorkerPort;
-  private remote: Remote<WorkerEnd>;
-  private at: Followed = NOTHING_FOLLOWED;
+  private remote: Remote<SqliteWorkerApi>;
+  private at: SqlHistoryPosition = SQL_HISTORY_START;
   private ready: Promise<unknown>;
   /** The previous query. Queries run one at a time, because each continues from the state in which the previous one left SQLite. */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly startWorker: () => WorkerPort,
-    private readonly source: Source,
+    private readonly source: TransactionSource,
   ) {
     this.worker = startWorker();
-    this.remote = wrap<WorkerEnd>(this.worker);
+    this.remote = wrap<SqliteWorkerApi>(this.worker);
     this.ready = this.remote.begin();
   }
 
-  query(text: string): Promise<Result<Answer>> {
+  query(text: string): Promise<Result<QueryResult>> {
     const answer = this.last.then(() => this.ask(text));
     this.last = answer.catch(() => undefined);
     return answer;
@@ -61,7 +61,7 @@ class Client implements Database {
     this.worker.terminate();
   }
 
-  private async ask(text: string): Promise<Result<Answer>> {
+  private async ask(text: string): Promise<Result<QueryResult>> {
     await this.ready;
     const committed = await this.source(this.at);
     if (committed === null) return fail('there is no such database at this moment');
@@ -83,8 +83,8 @@ class Client implements Database {
   private startOver(): void {
     this.worker.terminate();
     this.worker = this.startWorker();
-    this.remote = wrap<WorkerEnd>(this.worker);
+    this.remote = wrap<SqliteWorkerApi>(this.worker);
     this.ready = this.remote.begin();
-    this.at = NOTHING_FOLLOWED;
+    this.at = SQL_HISTORY_START;
   }
 }

@@ -2,8 +2,8 @@ import type { Database as Sqlite, SqlJsStatic, SqlValue } from 'sql.js';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { createStatements } from '../formats/ddl.ts';
-import { NOTHING_FOLLOWED } from '../model/committed.ts';
-import type { Committed, Followed } from '../model/committed.ts';
+import { SQL_HISTORY_START } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
 import type { Table } from '../model/table-row.ts';
 
 /** The most rows that a query returns. Nobody reads more, and a query without LIMIT would fill the page. */
@@ -15,7 +15,7 @@ export const ROWS_MAX = 200;
  */
 const READS = /^\s*(SELECT|WITH|VALUES)\b/i;
 
-export interface Answer {
+export interface QueryResult {
   readonly columns: readonly string[];
   /** The result's rows, at most {@link ROWS_MAX}. */
   readonly rows: readonly (readonly (string | number | null)[])[];
@@ -23,21 +23,21 @@ export interface Answer {
 }
 
 /** A SQLite database that mirrors a simulated SQL database by replaying its transactions. */
-export class Mirror {
+export class SqliteMirror {
   private sqlite: Sqlite;
-  private at: Followed = NOTHING_FOLLOWED;
+  private at: SqlHistoryPosition = SQL_HISTORY_START;
 
   constructor(private readonly sql: SqlJsStatic) {
     this.sqlite = this.fresh();
   }
 
   /** How far the mirror has replayed the simulated database's transactions. */
-  get followed(): Followed {
+  get followed(): SqlHistoryPosition {
     return this.at;
   }
 
   /** Replays the given transactions. If they start at 0, SQLite is reset first. */
-  follow({ from, tables, txns, length, digest }: Committed): void {
+  follow({ from, tables, txns, length, digest }: SqlHistory): void {
     if (from === 0) this.startOver(tables);
     this.sqlite.run('PRAGMA query_only = OFF');
     for (const statements of txns)
@@ -46,7 +46,7 @@ export class Mirror {
   }
 
   /** Runs the first statement of `text`, read-only. */
-  query(text: string): Result<Answer> {
+  query(text: string): Result<QueryResult> {
     this.sqlite.run('PRAGMA query_only = ON');
     try {
       const statement = this.sqlite.prepare(text);
@@ -68,7 +68,7 @@ export class Mirror {
   private startOver(tables?: readonly Table[]): void {
     this.sqlite.close();
     this.sqlite = this.fresh(tables);
-    this.at = NOTHING_FOLLOWED;
+    this.at = SQL_HISTORY_START;
   }
 
   private fresh(tables?: readonly Table[]): Sqlite {

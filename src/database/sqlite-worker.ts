@@ -2,21 +2,24 @@ import { expose } from 'comlink';
 import initSqlJs from 'sql.js';
 import wasm from 'sql.js/dist/sql-wasm-browser.wasm?url';
 import type { Result } from '../base/result.ts';
-import { NOTHING_FOLLOWED } from '../model/committed.ts';
-import type { Committed, Followed } from '../model/committed.ts';
-import { Mirror } from './mirror.ts';
-import type { Answer } from './mirror.ts';
+import { SQL_HISTORY_START } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import { SqliteMirror } from './mirror.ts';
+import type { QueryResult } from './mirror.ts';
 
-const mirror = initSqlJs({ locateFile: () => wasm }).then((sql) => new Mirror(sql));
+const mirror = initSqlJs({ locateFile: () => wasm }).then((sql) => new SqliteMirror(sql));
 
 const end = {
   /** Resolves when SQLite has loaded. */
-  async begin(): Promise<Followed> {
+  async begin(): Promise<SqlHistoryPosition> {
     await mirror;
-    return NOTHING_FOLLOWED;
+    return SQL_HISTORY_START;
   },
   /** Replays `committed` and runs the query. Also returns how far SQLite has replayed, for the next call. */
-  async query(committed: Committed, text: string): Promise<{ answer: Result<Answer>; followed: Followed }> {
+  async query(
+    committed: SqlHistory,
+    text: string,
+  ): Promise<{ answer: Result<QueryResult>; followed: SqlHistoryPosition }> {
     const sqlite = await mirror;
     sqlite.follow(committed);
     const answer = sqlite.query(text);
@@ -24,6 +27,6 @@ const end = {
   },
 };
 
-export type WorkerEnd = typeof end;
+export type SqliteWorkerApi = typeof end;
 
 expose(end);

@@ -1,8 +1,8 @@
-import type { Answer, Mirror } from './mirror.ts';
+import type { QueryResult, SqliteMirror } from './mirror.ts';
 
 /** Returns each table by name: its column names, then its rows in key order. Tests only. */
-export function tablesIn(mirror: Mirror): Record<string, Answer['rows']> {
-  const ask = (text: string): Answer => {
+export function tablesIn(mirror: SqliteMirror): Record<string, QueryResult['rows']> {
+  const ask = (text: string): QueryResult => {
     const answer = mirror.query(text);
     if (!answer.ok) throw new Error(answer.error);
     return answer.value;

@@ -1,20 +1,20 @@
 import {
-  ascending,
-  bestOfEach,
+  sortedUnique,
+  maxByPerKey,
   commonest,
   compareText,
   groupBy,
-  highest,
+  maxBy,
   idsOf,
   sum,
   unique,
 } from './lists.ts';
-import { joined, newestStores } from './join.ts';
+import { joinReadings, newestStores } from './join.ts';
 import { isTiflash } from './read/reading.ts';
 import { replicationModeOf, rulesOf, storeLimitsOf } from './placement.ts';
 import type { LogKind } from './read/log-kinds.ts';
-import type { Kind, LogLine, Reading, Region, Store } from './read/reading.ts';
-import { settingsOf } from './settings.ts';
+import type { ContentKind, LogLine, Reading, Region, Store } from './read/reading.ts';
+import { importedSettingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
 
@@ -33,14 +33,14 @@ const ZONE_LABELS = [
 const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
 
 /** Returns how many voters most Regions have, from the complete list of Regions, or else from the counts of all stores. */
-function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<Kind>) {
+function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<ContentKind>) {
   if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
   return whole.has('store') ? countedVoters(tikv) : undefined;
 }
 
 /** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */
 export function importCluster(pasted: readonly Reading[], chosenLabel: string | null = null) {
-  const { readings, members, details, isInvented } = joined(pasted);
+  const { readings, members, details, isInvented } = joinReadings(pasted);
   const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
   const reports = all((each) => each.stores);
   const stores = newestStores(reports, ({ id }) => id).sort((a, b) => a.id - b.id);
@@ -57,7 +57,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
     ...readings.map((each) => each.version),
   ];
   const version = (versions.find((each) => /\d\.\d/.test(each ?? '')) ?? '').replace(/^v/, '');
-  const settings = settingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
+  const settings = importedSettingsOf(config, version, usualVoters(regions, tikv, whole) ?? 3);
   const labels = unique(tikv.flatMap((store) => [...store.labels.keys()])).sort();
   const placement = rulesOf(readings, settings);
   const replicationMode = replicationModeOf(readings);
@@ -90,9 +90,9 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
     storeLimits: storeLimitsOf(readings, stores, config),
     kinds: new Set(all((each) => each.kinds)),
     /** The time of the newest heartbeat or log line, which all facts treat as "now". */
-    nowMs: highest(times, (ms) => ms ?? 0) ?? null,
+    nowMs: maxBy(times, (ms) => ms ?? 0) ?? null,
     /** The newest time of any kind in the texts: a lower bound on the current time, even if no text says when it was taken. */
-    latestMs: highest([...times, ...stamps], (ms) => ms ?? 0) ?? null,
+    latestMs: maxBy([...times, ...stamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
     /** Every report of every store, also the older ones: two reports of a store give a rate. */
     reports,
@@ -114,32 +114,32 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
     holes,
     checks: all((each) => each.checks),
     paused: all((each) => each.paused),
-    evicted: ascending(all((each) => each.evicted)),
-    granted: ascending(all((each) => each.granted)),
+    evicted: sortedUnique(all((each) => each.evicted)),
+    granted: sortedUnique(all((each) => each.granted)),
     operators: all((each) => each.operators),
-    safePoints: bestOfEach(
+    safePoints: maxByPerKey(
       all((each) => each.safePoints),
       ({ service }) => service,
       ({ atMs }) => atMs,
     ),
-    gcSafePoint: highest(readings.map((each) => each.gcSafePoint).filter(Boolean), Number) ?? '',
-    changefeeds: bestOfEach(
+    gcSafePoint: maxBy(readings.map((each) => each.gcSafePoint).filter(Boolean), Number) ?? '',
+    changefeeds: maxByPerKey(
       all((each) => each.changefeeds),
       ({ id, checkpointMs }) => (id === '?' ? checkpointMs : id),
       (changefeed) => 2 * changefeed.checkpointMs + Number(changefeed.resolvedMs !== null),
     ),
-    unstarted: bestOfEach(
+    unstarted: maxByPerKey(
       all((each) => each.unstarted),
       ({ id }) => id,
       () => 0,
     ),
-    heat: bestOfEach(
+    heat: maxByPerKey(
       all((each) => each.heat),
       (each) => `${each.of} ${each.store} ${each.regions === null}`,
       () => 0,
     ),
     logs: all((each) => each.logs).sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
-    actors: bestOfEach(
+    actors: maxByPerKey(
       all((each) => each.actors),
       ({ id }) => id,
       () => 0,
@@ -158,7 +158,7 @@ export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<st
 }
 
 /** How far the replicas per Region, computed from the stores' counts, may be from a whole number. */
-export const COUNT_NOISE = 0.25;
+export const REPLICA_COUNT_TOLERANCE = 0.25;
 
 /** Returns the stores' total replicas divided by their total leaders, since each Region has one leader. Null if the counts cannot be right. */
 export function replicasPerRegion(stores: readonly Store[]): number | null {
@@ -172,7 +172,7 @@ export function replicasPerRegion(stores: readonly Store[]): number | null {
  */
 function countedVoters(stores: readonly Store[]): number | undefined {
   const each = replicasPerRegion(stores) ?? 0;
-  return [5, 7].find((voters) => Math.abs(each - voters) <= COUNT_NOISE);
+  return [5, 7].find((voters) => Math.abs(each - voters) <= REPLICA_COUNT_TOLERANCE);
 }
 
 /**
@@ -180,7 +180,7 @@ function countedVoters(stores: readonly Store[]): number | undefined {
  * version wins.
  */
 function newestRegions(reports: readonly Region[]): Region[] {
-  const sorted = bestOfEach(
+  const sorted = maxByPerKey(
     reports,
     ({ id }) => id,
     ({ version, confVer, start }) => (start === null ? -1 : version + confVer),
@@ -226,7 +226,13 @@ export function zoneOf(store: number, imported: ImportedCluster): string {
 }
 
 /** Says which stores have no known zone; false when all have one. */
-export function unplaced({ zoneLabel, zones, labels, tikv, isInvented }: ImportedCluster): Sentence | false {
+export function missingZonesNote({
+  zoneLabel,
+  zones,
+  labels,
+  tikv,
+  isInvented,
+}: ImportedCluster): Sentence | false {
   if (zoneLabel === null && !isInvented && tikv.some(({ lacks }) => lacks?.labels)) return ['missing.labels'];
   if (zoneLabel === null) return ['missing.zones', labels.join(', ')];
   const stores = zones.get('');
@@ -240,27 +246,31 @@ export const replicasOf = ({ voters, learners }: Region): readonly number[] =>
  * True if PD runs this scheduler and has not paused it. Without a complete list of schedulers, the scheduler is assumed to run, as PD's
  * default ones do.
  */
-export function runs(scheduler: string, imported: ImportedCluster): boolean {
+export function runsScheduler(scheduler: string, imported: ImportedCluster): boolean {
   return (
     !imported.paused.includes(scheduler) &&
     (!imported.whole.has('scheduler') || imported.schedulers.includes(scheduler))
   );
 }
 
-export const linesOf = (kind: LogKind, imported: ImportedCluster): LogLine[] =>
+export const logLinesOf = (kind: LogKind, imported: ImportedCluster): LogLine[] =>
   imported.logs.filter((line) => line.kind === kind);
 
 /** Returns the newest log line of one kind for each combination of values of the fields `names`. */
-export const newestLines = (kind: LogKind, names: readonly string[], imported: ImportedCluster): LogLine[] =>
-  bestOfEach(
-    linesOf(kind, imported),
+export const newestLogLines = (
+  kind: LogKind,
+  names: readonly string[],
+  imported: ImportedCluster,
+): LogLine[] =>
+  maxByPerKey(
+    logLinesOf(kind, imported),
     ({ fields }) => names.map((name) => fields[name]).join(),
     ({ atMs }) => atMs ?? 0,
   );
 
 /** Returns the newest log line of one kind for each Region, by Region id. */
-export function linesByRegion(kind: LogKind, imported: ImportedCluster): Map<number, LogLine> {
-  const lines = new Map(linesOf(kind, imported).map((line) => [Number(line.fields['regionid']), line]));
+export function logLinesByRegion(kind: LogKind, imported: ImportedCluster): Map<number, LogLine> {
+  const lines = new Map(logLinesOf(kind, imported).map((line) => [Number(line.fields['regionid']), line]));
   lines.delete(Number.NaN);
   return lines;
 }

@@ -14,29 +14,29 @@ export interface StoreSketch {
 
 export type RegionSketch = Pick<Region, 'id' | 'voters'> & Partial<Region>;
 
-export interface Sketch {
+export interface ClusterSketch {
   readonly stores: readonly StoreSketch[];
   /** The Regions in key order. A Region without its own `end` ends where the next begins. */
   readonly regions: readonly RegionSketch[];
 }
 
 /** The memcomparable form of a key in hexadecimal. */
-export function encoded(hex: string): string {
+export function encodeHexKey(hex: string): string {
   return hex.length >= 16
-    ? `${hex.slice(0, 16)}ff${encoded(hex.slice(16))}`
+    ? `${hex.slice(0, 16)}ff${encodeHexKey(hex.slice(16))}`
     : hex.padEnd(16, '0') + (0xf7 + hex.length / 2).toString(16);
 }
 
 /** Returns the encoded key of a TiDB table's row, or of the table's start if `row` is 0. */
 export function rowKey(table: number, row = 0): string {
   const signed = (value: number): string => `8${value.toString(16).padStart(15, '0')}`;
-  return encoded(`74${signed(table)}${row === 0 ? '' : `5f72${signed(row)}`}`);
+  return encodeHexKey(`74${signed(table)}${row === 0 ? '' : `5f72${signed(row)}`}`);
 }
 
-export const answerText = (command: string, value: unknown): string =>
+export const pdCtlOutput = (command: string, value: unknown): string =>
   `» ${command}\n${JSON.stringify(value, null, 2)}\n`;
 
-export function storeText({ stores, regions }: Sketch): string {
+export function storeText({ stores, regions }: ClusterSketch): string {
   const list = stores.map(({ id, labels = {}, state = 'Up', status }) => {
     const held = regions.filter(({ voters, learners }) => voters.includes(id) || learners?.includes(id));
     const mib = sum(held, (region) => region.mib ?? 96);
@@ -57,10 +57,10 @@ export function storeText({ stores, regions }: Sketch): string {
       },
     };
   });
-  return answerText('store', { count: list.length, stores: list });
+  return pdCtlOutput('store', { count: list.length, stores: list });
 }
 
-export function regionText({ regions }: Pick<Sketch, 'regions'>, command = 'region'): string {
+export function regionText({ regions }: Pick<ClusterSketch, 'regions'>, command = 'region'): string {
   const list = regions.map(({ id, voters, learners = [], leader = voters[0], mib = 96, ...rest }, i) => {
     const { outgoing = [] } = rest;
     const roleOf = (store: number): string => {
@@ -82,11 +82,11 @@ export function regionText({ regions }: Pick<Sketch, 'regions'>, command = 'regi
       ...{ approximate_size: mib, approximate_keys: rest.keys ?? (mib - 1) * 5_000 },
     };
   });
-  return answerText(command, { count: list.length, regions: list });
+  return pdCtlOutput(command, { count: list.length, regions: list });
 }
 
 /** Returns a random cluster of nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
-export function randomSketch(count: number, seed: number): Sketch {
+export function randomSketch(count: number, seed: number): ClusterSketch {
   const rng = Rng.fromSeed(seed);
   const skewed = (): number => Math.min(rng.below(3), rng.below(4));
   const stores = Array.from({ length: 9 }, (_, i) => ({

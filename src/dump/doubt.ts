@@ -1,13 +1,13 @@
 import { meetsConstraints } from '../model/placement/labels.ts';
-import { COUNT_NOISE, isTiflash, replicasPerRegion } from './cluster.ts';
+import { REPLICA_COUNT_TOLERANCE, isTiflash, replicasPerRegion } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
-import { labelled } from './fit.ts';
+import { labelledStore } from './fit.ts';
 import { idsOf } from './lists.ts';
 import type { Region } from './read/reading.ts';
 import type { Sentence } from './words/index.ts';
 
 /** An upper bound on the share of Regions that PD is moving at one time. Each of those Regions has one extra replica for a while. */
-export const MOVING_SHARE = 0.05;
+export const MOVING_REGIONS_SHARE = 0.05;
 
 const known = new WeakMap<ImportedCluster, Sentence | false>();
 
@@ -15,7 +15,7 @@ const known = new WeakMap<ImportedCluster, Sentence | false>();
  * Returns a warning if the texts hint at placement rules that were not pasted, with the command that prints the rules. False if there is no
  * such hint.
  */
-export function doubtOf(imported: ImportedCluster): Sentence | false {
+export function missingRulesWarning(imported: ImportedCluster): Sentence | false {
   const doubt = known.get(imported) ?? findDoubt(imported);
   known.set(imported, doubt);
   return doubt;
@@ -32,7 +32,7 @@ function findDoubt(imported: ImportedCluster): Sentence | false {
 
   const { maxReplicas } = settings;
   const isCommon = (some: readonly Region[]): boolean =>
-    some.length > Math.max(1, MOVING_SHARE * regions.length);
+    some.length > Math.max(1, MOVING_REGIONS_SHARE * regions.length);
   const settled = regions.filter(
     ({ outgoing, pending, down }) => outgoing.length + pending.length + down.length === 0,
   );
@@ -48,7 +48,8 @@ function findDoubt(imported: ImportedCluster): Sentence | false {
   if (isCommon(learning)) return ['doubt.learners', idsOf(learning)];
   const each =
     imported.whole.has('store') && !imported.whole.has('region') ? replicasPerRegion(imported.tikv) : null;
-  if (each !== null && each > maxReplicas + COUNT_NOISE) return ['doubt.counts', each, maxReplicas];
-  const reserved = imported.tikv.filter(({ id }) => !meetsConstraints(labelled(id, imported)));
+  if (each !== null && each > maxReplicas + REPLICA_COUNT_TOLERANCE)
+    return ['doubt.counts', each, maxReplicas];
+  const reserved = imported.tikv.filter(({ id }) => !meetsConstraints(labelledStore(id, imported)));
   return reserved.length > 0 && ['doubt.reserved', idsOf(reserved)];
 }

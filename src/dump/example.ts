@@ -1,8 +1,8 @@
-import { answerText, regionText, rowKey, storeText } from './compose.ts';
-import type { Sketch } from './compose.ts';
+import { pdCtlOutput, regionText, rowKey, storeText } from './compose.ts';
+import type { ClusterSketch } from './compose.ts';
 
 /** A small example cluster with one of each common problem. */
-export const EXAMPLE: Sketch = {
+export const EXAMPLE: ClusterSketch = {
   stores: ['east', 'east', 'north', 'north', 'west', 'west'].map((zone, i) => ({
     id: i + 1,
     labels: { zone, host: `machine-${i + 1}` },
@@ -24,7 +24,7 @@ export function exampleText(): string {
   return [
     storeText(EXAMPLE),
     regionText(EXAMPLE),
-    answerText('config show', {
+    pdCtlOutput('config show', {
       replication: { 'location-labels': 'zone,host', 'max-replicas': 3 },
       schedule: {
         'enable-cross-table-merge': 'false',
@@ -32,6 +32,6 @@ export function exampleText(): string {
         'merge-schedule-limit': 8,
       },
     }),
-    answerText('scheduler show', ['balance-leader-scheduler', 'balance-region-scheduler']),
+    pdCtlOutput('scheduler show', ['balance-leader-scheduler', 'balance-region-scheduler']),
   ].join('\n');
 }

@@ -4,23 +4,23 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../scenario/link/codec.ts';
-import { answerText, randomSketch, regionText, rowKey, storeText } from './compose.ts';
+import { pdCtlOutput, randomSketch, regionText, rowKey, storeText } from './compose.ts';
 import { simulationOf } from './document/index.ts';
-import { reduce } from './document/reduce.ts';
+import { groupRegions } from './document/reduce.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE } from './example.ts';
-import { holding, SYMPTOMS } from './questions/fact.ts';
+import { withoutFalse, SYMPTOMS } from './questions/fact.ts';
 import { lossBounds } from './questions/loss-bounds.ts';
-import { loss } from './questions/loss.ts';
-import { decoded, describeKey } from './keys.ts';
+import { lossFacts } from './questions/loss.ts';
+import { decodeHexKey, describeKey } from './keys.ts';
 import { idsOf, sum } from './lists.ts';
 import type { Region } from './read/reading.ts';
 import realAnswers from './real-answers.json' with { type: 'json' };
 import {
-  answerTo,
+  findingsText,
   changefeedText,
   importedFrom,
   logLine,
@@ -40,7 +40,7 @@ const REGIONS = regionText(EXAMPLE);
 const SLOW = slowTableLine(600, 2);
 const SINK = 'The sink adds 9 min 58 s.';
 const UNRESOLVED = 'region not receiving resolved event from tikv';
-const setting = (schedule: object): string => answerText('config show', { schedule });
+const setting = (schedule: object): string => pdCtlOutput('config show', { schedule });
 const operator = (name: string, steps: string): string =>
   `${name} {…} (kind:region, region:48(9, 5), currentStep:0, steps:[${steps}])`;
 const heat = (bytes: number, ...flows: number[]) => ({
@@ -142,7 +142,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'no balancer',
-    answerText('scheduler show', ['balance-region-scheduler']),
+    pdCtlOutput('scheduler show', ['balance-region-scheduler']),
     'balance-leader-scheduler does not run',
   ],
   [
@@ -190,7 +190,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ],
   [
     'a merge',
-    answerText('operator show', [
+    pdCtlOutput('operator show', [
       operator('merge-region', 'add learner peer 7 on store 5, merge region 48 into region 44'),
     ]),
     'into Region 44, and first moves 1 replica',
@@ -198,12 +198,12 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ['merges switched off', setting({ 'merge-schedule-limit': 0 }), 'PD merges nothing'],
   [
     'one hot Region',
-    answerText('hot read', { as_leader: { 1: heat(1_000, 900), 2: heat(10) } }),
+    pdCtlOutput('hot read', { as_leader: { 1: heat(1_000, 900), 2: heat(10) } }),
     'Region 50 alone makes 90 % of the reads',
   ],
   [
     'several hot Regions',
-    answerText('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
+    pdCtlOutput('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
     'Store 1 takes 90 % of the writes',
   ],
   ['a mistyped label', STORES.replace('"zone"', '"zone."'), 'The zone of store 1: the label zone is missing'],
@@ -226,7 +226,7 @@ const ofAllRegions = (imported: ImportedCluster): Sentence[] =>
 
 describe.each(CASES)('%s', (_, text, ...answers) => {
   test.skipIf(answers.length === 0)('gets its answer', () => {
-    for (const answer of answers) expect(answerTo(text)).toContain(answer);
+    for (const answer of answers) expect(findingsText(text)).toContain(answer);
   });
 
   test('cut at any line, either half gets words, and none about all Regions from some @full', () => {
@@ -236,7 +236,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
       .flatMap((_line, i) => [lines.slice(0, i).join('\n'), lines.slice(i).join('\n')])
       .filter((part) => {
         const said = sentencesOf(importedFrom(part));
-        const words = said.map((sentence) => put(sentence, english)).join(' ');
+        const words = said.map((sentence) => formatStatement(sentence, english)).join(' ');
         const claimsAll = said.some(([id]) => id.startsWith('all.')) || /\b(no|every) Region/i.test(words);
         return (
           !words.includes(' ') ||
@@ -261,7 +261,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
         ...labels.values(),
       ]),
       ...imported.regions.flatMap(({ start }) =>
-        start ? [start, decoded(start), `"${describeKey(start)}"`] : [],
+        start ? [start, decodeHexKey(start), `"${describeKey(start)}"`] : [],
       ),
       ...[...text.matchAll(/(?:changefeed=|"id": "|-c |:\/\/)([^\s"\]]+)/g)].map(([, name = '']) => name),
       // Every scenario names its zones and tables like this, whatever the real ones are called, so these names are no leak.
@@ -292,11 +292,11 @@ test('the one Region that an outage stops is not joined away', () => {
 });
 
 test('texts add up in any order, and twice is as once', () => {
-  expect(answerTo(SLOW, REGIONS, STORES, REGIONS)).toBe(answerTo(STORES + REGIONS + SLOW));
+  expect(findingsText(SLOW, REGIONS, STORES, REGIONS)).toBe(findingsText(STORES + REGIONS + SLOW));
 });
 
 test('a cut text does not swallow the next answer', () => {
-  expect(answerTo(`${REGIONS.split('\n').slice(0, 90).join('\n')}\n${STORES}`)).toMatch(
+  expect(findingsText(`${REGIONS.split('\n').slice(0, 90).join('\n')}\n${STORES}`)).toMatch(
     /^6 stores 3 zones.* 2 of 8 Regions read/,
   );
 });
@@ -323,7 +323,7 @@ test('damage anywhere in a text gets words', () => {
       ([, text], where, length, inserted) => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + length);
-        expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
+        expect(findingsText(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
         expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
       },
     ),
@@ -347,7 +347,7 @@ test('losses are those of a plain count, and lie within the bounds that stores a
       const regions = lists.map((voters, i) => ({ id: i + 1, voters, start: i === 0 ? '' : rowKey(i) }));
       const stores = EXAMPLE.stores.map((store) => ({ ...store, state: store.id === down ? 'Down' : 'Up' }));
       const text = storeText({ stores, regions }) + setting({ 'max-replicas': lists[0]?.length });
-      for (const pair of holding(loss(importedFrom(text, regionText({ regions })))).flatMap(
+      for (const pair of withoutFalse(lossFacts(importedFrom(text, regionText({ regions })))).flatMap(
         ({ pairs = [] }) => pairs,
       )) {
         expect(pair.stop).toBe(stopped(regions, [down, ...pair.stores]) - stopped(regions, [down]));
@@ -369,7 +369,7 @@ test.each([1_001, 3_500, 10_000])(
   async (count) => {
     const sketch = randomSketch(count, count);
     const imported = importedFrom(storeText(sketch), regionText(sketch));
-    const { groups } = reduce(imported, 1_000);
+    const { groups } = groupRegions(imported, 1_000);
     const reduced = groups.flatMap(({ members, representative }) =>
       members.map((each) => ({ ...each, voters: representative.voters, leader: representative.leader })),
     );

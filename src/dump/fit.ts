@@ -5,9 +5,9 @@ import { rulesFor } from '../model/placement/rules.ts';
 import type { PlacementRule } from '../model/placement/rules.ts';
 import { isTiflash, replicasOf } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
-import { bestOfEach } from './lists.ts';
+import { maxByPerKey } from './lists.ts';
 import type { Region, Store } from './read/reading.ts';
-import { silentOf } from './voting.ts';
+import { silentStoresOf } from './voting.ts';
 
 /** Fits the Regions of an imported cluster to its placement rules. */
 
@@ -22,7 +22,7 @@ const labelsOf = new WeakMap<Store, Labels>();
 const fitsOf = new WeakMap<ImportedCluster, Map<string, RegionFit<StoreReplica> | null>>();
 
 /** Returns a store's id and labels in the form that the functions of `model/placement` take. */
-export function labelled(id: number, imported: ImportedCluster): Labelled & { readonly id: number } {
+export function labelledStore(id: number, imported: ImportedCluster): Labelled & { readonly id: number } {
   const store = imported.stores.get(id);
   if (store === undefined) return { id, labels: {} };
   const labels = labelsOf.get(store) ?? Object.fromEntries(store.labels);
@@ -47,7 +47,7 @@ export function rulesOfRegion(region: Region, imported: ImportedCluster): readon
 }
 
 /** Returns a key that is equal for placement rules that differ only in name and range. */
-export function shapeOf({
+export function ruleShapeKey({
   role,
   count,
   constraints = [],
@@ -59,9 +59,9 @@ export function shapeOf({
 
 /** Returns each distinct set of placement rules that applies to some key range. */
 export function ruleSetsOf({ ruleList }: ImportedCluster): (readonly PlacementRule[])[] {
-  return bestOfEach(
+  return maxByPerKey(
     ruleList.map(({ rules }) => rules).toReversed(),
-    (rules) => rules.map(shapeOf).join(),
+    (rules) => rules.map(ruleShapeKey).join(),
     () => 0,
   );
 }
@@ -75,19 +75,19 @@ export function tiflashRule(count: number): PlacementRule {
  * Returns a function that fits a Region to its placement rules. The fit is null if the rules are unknown, or the labels of a store that
  * they refer to. Regions with the same placement share one result.
  */
-export function fitter(imported: ImportedCluster): (region: Region) => RegionFit<StoreReplica> | null {
+export function regionFitter(imported: ImportedCluster): (region: Region) => RegionFit<StoreReplica> | null {
   const known = fitsOf.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();
   fitsOf.set(imported, known);
   const shapes = new Map<PlacementRule, number>();
   const numbers = new Map<string, number>();
   for (const rule of imported.rules) {
-    const shape = shapeOf(rule);
+    const shape = ruleShapeKey(rule);
     numbers.set(shape, numbers.get(shape) ?? numbers.size);
     shapes.set(rule, numbers.get(shape) ?? 0);
   }
   return (region) => {
     const rules = rulesOfRegion(region, imported);
-    const silent = silentOf(region, imported);
+    const silent = silentStoresOf(region, imported);
     const { voters, learners, leader } = region;
     const key = [
       rules.map((rule) => `${shapes.get(rule)}*${rule.count}`),
@@ -127,7 +127,7 @@ function fit(
     .toSorted((a, b) => rank(a) - rank(b))
     .map((id): StoreReplica => ({
       id,
-      labels: labelled(id, imported).labels,
+      labels: labelledStore(id, imported).labels,
       role: roleOf(id, region.leader, region.voters),
     }));
   return fitRegion(replicas, rules);

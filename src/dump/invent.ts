@@ -3,10 +3,10 @@ import { placeRegion } from '../model/placement/choose.ts';
 import { rulesFor } from '../model/placement/rules.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { rowKey } from './compose.ts';
-import { add, highest } from './lists.ts';
+import { addCount, maxBy } from './lists.ts';
 import { rulesOf } from './placement.ts';
 import type { Reading, Region, Store } from './read/reading.ts';
-import { settingsOf } from './settings.ts';
+import { importedSettingsOf } from './settings.ts';
 
 /** Invented Regions per store: enough that each way in which PD may place a Region is likely to occur. */
 const REGIONS_A_STORE = 10;
@@ -18,7 +18,7 @@ const REGIONS_MIN = 60;
  */
 export function inventedRegions(readings: readonly Reading[], stores: readonly Store[]): Region[] {
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';
-  const settings = settingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
+  const settings = importedSettingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
   const { ruleList } = rulesOf(readings, settings);
   const sites = stores.map(({ id, labels }) => ({ id, labels: Object.fromEntries(labels) }));
   const count = Math.min(LIMITS.regions, Math.max(REGIONS_MIN, REGIONS_A_STORE * stores.length));
@@ -43,10 +43,10 @@ export function inventedRegions(readings: readonly Reading[], stores: readonly S
     const having = (...roles: string[]): number[] =>
       placed.flatMap(({ rule, store }) => (store !== null && roles.includes(rule.role) ? [store.id] : []));
     const voters = having('leader', 'voter', 'follower');
-    const leader = having('leader')[0] ?? highest(having('voter'), (id) => -(leaders.get(id) ?? 0));
+    const leader = having('leader')[0] ?? maxBy(having('voter'), (id) => -(leaders.get(id) ?? 0));
     if (leader === undefined) return [];
-    for (const id of [...voters, ...having('learner')]) add(replicas, id, 1);
-    add(leaders, leader, 1);
+    for (const id of [...voters, ...having('learner')]) addCount(replicas, id, 1);
+    addCount(leaders, leader, 1);
     regions.push({
       ...{ id: i + 1, start, end, version: 1, confVer: 1, voters, outgoing: [], learners: having('learner') },
       ...{ leader, down: [], downMs: 0, pending: [], mib: settings.splitMib, keys: 0, written: 0, read: 0 },

@@ -1,9 +1,17 @@
-import { bestOfEach, groupBy, highest, knowing, sum } from './lists.ts';
+import { maxByPerKey, groupBy, maxBy, withKnownFields, sum } from './lists.ts';
 import { inventedRegions } from './invent.ts';
 import { emptyReading, isTiflash } from './read/reading.ts';
-import type { Extent, Kind, Reading, Region, RegionDetail, Server, Store } from './read/reading.ts';
-import { someVoter } from './read/regions.ts';
-import { countTooFewLeaders } from './unreported.ts';
+import type {
+  Completeness,
+  ContentKind,
+  Reading,
+  Region,
+  RegionDetail,
+  Server,
+  Store,
+} from './read/reading.ts';
+import { fallbackLeader } from './read/regions.ts';
+import { storesLackLeaders } from './unreported.ts';
 
 /** Merges texts that each describe part of a store or a Region. Stores and Regions are matched by id, and servers by address. */
 
@@ -54,7 +62,7 @@ function figuresOf(store: Store, fallback: Store) {
 }
 
 /** The kinds of text that name no store and no Region by id, so that ids can be made up without colliding. */
-const WITHOUT_IDS: readonly Kind[] = [
+const WITHOUT_IDS: readonly ContentKind[] = [
   'layout',
   'config',
   'rules',
@@ -73,16 +81,16 @@ const LAYOUT_DEFAULTS = [
  * Returns the pasted readings with two more around them: the first holds what any pasted text overrides, and the last holds what was merged
  * from several texts.
  */
-export function joined(pasted: readonly Reading[]) {
+export function joinReadings(pasted: readonly Reading[]) {
   const [first, last] = [emptyReading(''), emptyReading('')];
   const { members, servers, extent } = serversOf(pasted);
   const listed = newestStores(
     pasted.flatMap(({ stores }) => stores),
     ({ id }) => id,
   );
-  const isWhole = (kind: Kind): boolean => [...pasted, last].some(({ whole }) => whole.has(kind));
-  const isLikely = (kind: Kind): boolean => pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
-  const judge = (kind: 'store' | 'region', verdict: Extent): void => {
+  const isWhole = (kind: ContentKind): boolean => [...pasted, last].some(({ whole }) => whole.has(kind));
+  const isLikely = (kind: ContentKind): boolean => pasted.some(({ likelyWhole }) => likelyWhole.has(kind));
+  const judge = (kind: 'store' | 'region', verdict: Completeness): void => {
     if (verdict !== 'part') last.whole.add(kind);
     if (verdict === 'likely') last.assumed.push([`assumed.all-${kind}s`]);
   };
@@ -97,7 +105,7 @@ export function joined(pasted: readonly Reading[]) {
 
   const stores = newestStores([...first.stores, ...listed], ({ id }) => id);
   const details = mergedDetails(pasted.flatMap((each) => each.details));
-  const regions = bestOfEach(
+  const regions = maxByPerKey(
     pasted.flatMap((each) => each.regions.filter(({ lacks }) => lacks !== undefined)),
     ({ id }) => id,
     () => 0,
@@ -133,18 +141,18 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
   const others: Server[] = [];
   for (const server of servers) {
     // Earlier stores on the same machine had the same address, so take the newest store that is no tombstone.
-    const store = highest(
-      listed.filter((each) => isAt(each, server)),
+    const store = maxBy(
+      listed.filter((each) => isAtServerAddress(each, server)),
       ({ id, state }) => (state === 'Tombstone' ? 0 : id),
     );
     if (store === undefined) others.push(server);
     else matched.push({ ...server, id: store.id });
   }
   const covers = listed.every(
-    (store) => store.state === 'Tombstone' || servers.some((server) => isAt(store, server)),
+    (store) => store.state === 'Tombstone' || servers.some((server) => isAtServerAddress(store, server)),
   );
   const adds = covers && mayNumber;
-  const lastId = highest(listed, ({ id }) => id)?.id ?? 0;
+  const lastId = maxBy(listed, ({ id }) => id)?.id ?? 0;
   const numbered = (adds ? others : []).map((server, i): Store => ({
     ...server,
     id: lastId + i + 1,
@@ -155,11 +163,11 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
 }
 
 /** Returns whether the stores are complete: the more confident of what the list of servers and the list of stores say. */
-function areAllStores(ofServers: Extent, isListLikely: boolean): Extent {
+function areAllStores(ofServers: Completeness, isListLikely: boolean): Completeness {
   return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }
 
-export function isAt(store: Store, server: Pick<Server, 'address' | 'ports'>): boolean {
+export function isAtServerAddress(store: Store, server: Pick<Server, 'address' | 'ports'>): boolean {
   const { address } = store;
   // In Kubernetes, a store's address starts with its pod's name.
   if (address === server.address || address.startsWith(`${server.address}.`)) return true;
@@ -184,7 +192,8 @@ function serversOf(pasted: readonly Reading[]) {
             .slice(list.isPlanned ? 0 : lists.indexOf(list))
             .filter((each) => each === list || each.isPlanned === list.isPlanned)
             .flatMap(({ servers }) => servers);
-    const keyOf = (server: Server): string | undefined => known.find((each) => isAt(server, each))?.address;
+    const keyOf = (server: Server): string | undefined =>
+      known.find((each) => isAtServerAddress(server, each))?.address;
     const matched = all.filter((server) => isWanted(server) && keyOf(server) !== undefined);
     return newestStores(matched, keyOf);
   };
@@ -205,20 +214,20 @@ function serversOf(pasted: readonly Reading[]) {
 const COUNT_SLACK = 0.02;
 
 /** Returns whether a list of Regions without keys is complete, by comparing it with the stores' counts. */
-function areAll(regions: readonly Region[], stores: readonly Store[]): Extent {
+function areAll(regions: readonly Region[], stores: readonly Store[]): Completeness {
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const agrees = (listed: number, counted: number) =>
     listed >= (1 - COUNT_SLACK) * counted ? 'all' : 'part';
-  if (tikv.every(({ leaders }) => leaders !== null) && !countTooFewLeaders(tikv))
+  if (tikv.every(({ leaders }) => leaders !== null) && !storesLackLeaders(tikv))
     return agrees(
       regions.length,
-      sum(knowing(tikv, 'leaders'), ({ leaders }) => leaders),
+      sum(withKnownFields(tikv, 'leaders'), ({ leaders }) => leaders),
     );
   const held = regions.flatMap(({ voters, learners }) => [...voters, ...learners]);
   if (tikv.every(({ replicas }) => replicas !== null))
     return agrees(
       held.length,
-      sum(knowing(tikv, 'replicas'), ({ replicas }) => replicas),
+      sum(withKnownFields(tikv, 'replicas'), ({ replicas }) => replicas),
     );
   return regions.length >= tikv.length && tikv.every(({ id, state }) => state !== 'Up' || held.includes(id))
     ? 'likely'
@@ -262,7 +271,7 @@ function completed(
         learners: voters === region.voters ? region.learners : [...region.learners, ...learners],
       },
       ...(takesKeys ? {} : { start: region.start, end: region.end }),
-      leader: isLed ? leader : someVoter(region.id, voters),
+      leader: isLed ? leader : fallbackLeader(region.id, voters),
       lacks: { ...region.lacks, leader: !isLed },
     };
   });

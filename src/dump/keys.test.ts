@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawKey } from '../model/key.ts';
 import { tableOfBoundary } from '../model/record-key.ts';
-import { encoded, rowKey } from './compose.ts';
-import { numberedKeys, spelledKeys } from './document/boundaries.ts';
-import { decoded, describeKey, readKey, tableOf } from './keys.ts';
+import { encodeHexKey, rowKey } from './compose.ts';
+import { anonymizedKeys, readableKeys } from './document/boundaries.ts';
+import { decodeHexKey, describeKey, readKey, tableOf } from './keys.ts';
 import { unique } from './lists.ts';
-import { momentMs, tsoMs, utc } from './time.ts';
+import { parseTimeMs, tsoMs, formatUtc } from './time.ts';
 
 const RUNS = { numRuns: 300 };
 const hexOf = (text: string | Uint8Array): string => Buffer.from(text).toString('hex');
@@ -17,14 +17,14 @@ const sorted = (keys: string[]): string[] => unique(keys).sort();
 test('a key is the same in hexadecimal and in the escapes of old versions, with or without a timestamp', () => {
   fc.assert(
     fc.property(anyBytes, fc.constantFrom('', 'f9e1d2c3b4a59687'), fc.boolean(), (raw, ts, octal) => {
-      const key = encoded(hexOf(raw)) + ts;
+      const key = encodeHexKey(hexOf(raw)) + ts;
       const escaped = [...Buffer.from(key, 'hex')].map((byte) => {
         if (byte === 9 || byte === 10 || (byte >= 32 && byte < 127))
           return JSON.stringify(String.fromCharCode(byte)).slice(1, -1);
         return octal ? `\\${byte.toString(8).padStart(3, '0')}` : `\\x${byte.toString(16).padStart(2, '0')}`;
       });
       expect([readKey(key.toUpperCase()), readKey(escaped.join(''))]).toEqual([key, key]);
-      expect(decoded(key)).toBe(hexOf(raw));
+      expect(decodeHexKey(key)).toBe(hexOf(raw));
     }),
     RUNS,
   );
@@ -60,13 +60,13 @@ test('boundaries keep their order and their tables, and leave room for the load'
     '7480000000000000075f69',
     '7480000000000000075f72',
   );
-  const other = fc.tuple(prefix, anyBytes).map(([head, raw]) => encoded(head + hexOf(raw).repeat(2)));
+  const other = fc.tuple(prefix, anyBytes).map(([head, raw]) => encodeHexKey(head + hexOf(raw).repeat(2)));
   const borders = (tables: string[]): boolean[] => tables.map((table, i) => table === (tables[i - 1] ?? ''));
   let spelled = 0;
   fc.assert(
     fc.property(fc.array(fc.oneof(ofTidb, other)).map(sorted), (keys) => {
-      spelled += Number(spelledKeys(keys) !== null);
-      for (const names of [numberedKeys(keys), spelledKeys(keys) ?? numberedKeys(keys)]) {
+      spelled += Number(readableKeys(keys) !== null);
+      for (const names of [anonymizedKeys(keys), readableKeys(keys) ?? anonymizedKeys(keys)]) {
         const withLoad = ['!31', ...names.flatMap((name) => [name, `${name}!31`])];
         expect(withLoad.filter((name) => !/^[!-~]{1,128}$/.test(name))).toEqual([]);
         expect(sorted(withLoad.map(encodeRawKey))).toEqual(withLoad.map(encodeRawKey));
@@ -92,7 +92,7 @@ test.each([
     ['r:000000', 'r:000000:user5', 'r:000001', 'x:000000'],
   ],
 ])('the boundaries %j are spelled %j', (keys, names) => {
-  expect(spelledKeys(keys.map((key) => encoded(hexOf(key))))).toEqual(names);
+  expect(readableKeys(keys.map((key) => encodeHexKey(hexOf(key))))).toEqual(names);
 });
 
 test('times agree with the platform', () => {
@@ -100,8 +100,8 @@ test('times agree with the platform', () => {
     fc.property(fc.integer({ min: 1.5e12, max: 4e12 }), fc.nat(262_143), (ms, logical) => {
       const iso = new Date(ms).toISOString();
       expect(tsoMs(String(BigInt(ms) * 262_144n + BigInt(logical)))).toBe(ms);
-      expect(momentMs(iso.replace('Z', '-05:30'))).toBe(ms + 19_800_000);
-      expect(utc(ms)).toBe(`${iso.slice(0, 19).replace('T', ' ')} UTC`);
+      expect(parseTimeMs(iso.replace('Z', '-05:30'))).toBe(ms + 19_800_000);
+      expect(formatUtc(ms)).toBe(`${iso.slice(0, 19).replace('T', ' ')} UTC`);
     }),
     RUNS,
   );

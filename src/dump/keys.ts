@@ -17,7 +17,7 @@ export function readKey(text: string): string | null {
 }
 
 /** Decodes a memcomparable key and drops any timestamp after it. Returns the key unchanged if it is not memcomparable. */
-export function decoded(key: string): string {
+export function decodeHexKey(key: string): string {
   let out = '';
   for (let i = 0; i + GROUP < key.length; i += GROUP + 2) {
     const pad = 2 * (0xff - Number.parseInt(key.slice(i + GROUP, i + GROUP + 2), 16));
@@ -29,7 +29,7 @@ export function decoded(key: string): string {
 }
 
 /** Converts hexadecimal bytes to ASCII text; null if any byte is not a visible character. */
-export function printable(hex: string): string | null {
+export function printableText(hex: string): string | null {
   const text = hex.replaceAll(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16)));
   return /^[!-~]+$/.test(text) ? text : null;
 }
@@ -60,15 +60,15 @@ export function tableKey(userKey: string): TableKey | null {
 
 /** Returns an id of the key's table, equal for all keys of one table; '' for a key outside of tables. */
 export function tableOf(key: string): string {
-  const found = tableKey(decoded(key));
+  const found = tableKey(decodeHexKey(key));
   return found === null ? '' : `${found.keyspace}/${found.table}`;
 }
 
 /** Formats a key for display as TiDB does, such as `t60_r120000`. */
 export function describeKey(key: string): string {
-  const userKey = decoded(key);
+  const userKey = decodeHexKey(key);
   const found = tableKey(userKey);
-  if (found === null) return printable(userKey) ?? userKey;
+  if (found === null) return printableText(userKey) ?? userKey;
   const rest = found.rest.replace(/^5f72/, '_r').replace(/^5f69/, '_i');
   return `t${found.table}${found.row === null ? rest : `_r${found.row}`}`;
 }

@@ -5,7 +5,7 @@ export function sum<T>(items: readonly T[], of: (item: T) => number): number {
 }
 
 /** The first item with the highest value. */
-export function highest<T>(items: readonly T[], of: (item: T) => number): T | undefined {
+export function maxBy<T>(items: readonly T[], of: (item: T) => number): T | undefined {
   const values = items.map((item) => of(item));
   return items[values.indexOf(values.reduce((most, value) => Math.max(most, value), -Infinity))];
 }
@@ -22,7 +22,7 @@ export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K
 }
 
 /** Returns the item with the highest value for each key. Of equal items, the last wins. */
-export function bestOfEach<T>(
+export function maxByPerKey<T>(
   items: readonly T[],
   keyOf: (item: T) => unknown,
   of: (item: T) => number,
@@ -33,19 +33,19 @@ export function bestOfEach<T>(
 }
 
 export function commonest<T>(values: readonly T[]): T | undefined {
-  return highest([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
+  return maxBy([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
 }
 
 /** Returns the items in which none of the named fields is null. */
-export function knowing<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
+export function withKnownFields<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
   return items.filter((item): item is T & Record<K, number> => names.every((name) => item[name] !== null));
 }
 
-export function add<K>(counts: Map<K, number>, key: K, by: number): void {
+export function addCount<K>(counts: Map<K, number>, key: K, by: number): void {
   counts.set(key, (counts.get(key) ?? 0) + by);
 }
 
 export const unique = <T>(values: readonly T[]): T[] => [...new Set(values)];
-export const ascending = (values: readonly number[]): number[] => unique(values).sort((a, b) => a - b);
+export const sortedUnique = (values: readonly number[]): number[] => unique(values).sort((a, b) => a - b);
 export const idsOf = (items: readonly { readonly id: number }[]): number[] => items.map(({ id }) => id);
 export const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);

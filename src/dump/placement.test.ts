@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ruleName } from '../model/placement/rules.ts';
-import { answerText, regionText, rowKey, storeText } from './compose.ts';
+import { pdCtlOutput, regionText, rowKey, storeText } from './compose.ts';
 import { EXAMPLE } from './example.ts';
 import { rulesOfRegion } from './fit.ts';
 import { importedFrom, storesWith } from './testing.ts';
@@ -21,7 +21,7 @@ function inForce(...texts: string[]): string[] {
 
 test('without rules, the settings make the default rule', () => {
   const replication = { 'max-replicas': 5, 'location-labels': 'zone,host', 'isolation-level': 'zone' };
-  expect(importedFrom(answerText('config show', { replication }))).toMatchObject({
+  expect(importedFrom(pdCtlOutput('config show', { replication }))).toMatchObject({
     hasRules: false,
     rules: [{ id: 'default', count: 5, locationLabels: ['zone', 'host'], isolationLevel: 'zone' }],
   });
@@ -30,7 +30,7 @@ test('without rules, the settings make the default rule', () => {
 test('a policy of TiDB overrides the default rule in its range, and TiFlash adds to both', () => {
   const policy = { ...USUAL, ...RANGE, group_id: 'TiDB_DDL_108', id: 'table', index: 40 };
   const tiflash = { ...USUAL, group_id: 'tiflash', id: 'r', role: 'learner' };
-  expect(inForce(answerText(SHOW, [policy, USUAL, tiflash]))).toEqual([
+  expect(inForce(pdCtlOutput(SHOW, [policy, USUAL, tiflash]))).toEqual([
     'pd/default,tiflash/r',
     'TiDB_DDL_108/table,tiflash/r',
   ]);
@@ -38,7 +38,7 @@ test('a policy of TiDB overrides the default rule in its range, and TiFlash adds
 
 test('bundles and groups say which group overrides', () => {
   const own = { ...USUAL, ...RANGE, group_id: 'own', id: 'a' };
-  const rules = answerText(SHOW, [own, USUAL]);
+  const rules = pdCtlOutput(SHOW, [own, USUAL]);
   const groups = JSON.stringify([{ id: 'pd' }, { id: 'own', index: 2, override: true }]);
   const bundles = JSON.stringify([
     { group_id: 'pd', rules: [USUAL] },
@@ -52,10 +52,10 @@ test('bundles and groups say which group overrides', () => {
 });
 
 test.each([
-  ['one group', answerText(`${SHOW} --group pd`, [USUAL])],
-  ['a cut list', answerText(SHOW, [USUAL, USUAL]).slice(0, -20)],
-  ['a list that leaves keys without a voter', answerText(SHOW, [{ ...USUAL, ...RANGE }])],
-  ['a rule with an unknown role', answerText(SHOW, [USUAL, { ...USUAL, role: 'witness' }])],
+  ['one group', pdCtlOutput(`${SHOW} --group pd`, [USUAL])],
+  ['a cut list', pdCtlOutput(SHOW, [USUAL, USUAL]).slice(0, -20)],
+  ['a list that leaves keys without a voter', pdCtlOutput(SHOW, [{ ...USUAL, ...RANGE }])],
+  ['a rule with an unknown role', pdCtlOutput(SHOW, [USUAL, { ...USUAL, role: 'witness' }])],
 ])('%s is not all rules', (_, text) => {
   expect(importedFrom(text).hasRules).toBe(false);
 });

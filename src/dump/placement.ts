@@ -1,11 +1,11 @@
 import { buildRuleList, defaultRule, groupOf, isDefaultRule, ruleName } from '../model/placement/rules.ts';
 import type { PlacementRule, RuleGroup } from '../model/placement/rules.ts';
-import { bestOfEach, unique } from './lists.ts';
+import { maxByPerKey, unique } from './lists.ts';
 import { numberOf } from './read/json.ts';
 import type { StoreLimit } from './read/placement.ts';
 import { isTiflash, type Reading, type Store } from './read/reading.ts';
-import type { Settings } from './settings.ts';
-import { LIFTED } from './store-limit.ts';
+import type { ImportedSettings } from './settings.ts';
+import { LIFTED_STORE_LIMIT } from './store-limit.ts';
 import { durationMs, MINUTE } from './time.ts';
 
 /** The settings of DR Auto-Sync, in which writes are acknowledged only when both sites have them (pd: pkg/replication/replication_mode.go). */
@@ -33,10 +33,10 @@ const GROUP_INDEX = new Map([
 const TABLE_INDEX = 40;
 
 const lastOfEach = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
-  bestOfEach(items, keyOf, () => 0);
+  maxByPerKey(items, keyOf, () => 0);
 
 /** Returns the placement rules that PD applies. Rules carry no time, so a later list of all rules replaces those pasted before it. */
-export function rulesOf(readings: readonly Reading[], settings: Settings) {
+export function rulesOf(readings: readonly Reading[], settings: ImportedSettings) {
   const from = readings.findLastIndex(({ whole }) => whole.has('rules'));
   const pasted = lastOfEach(
     settings.usesRules ? readings.slice(Math.max(0, from)).flatMap(({ placement }) => placement.rules) : [],
@@ -98,10 +98,13 @@ export function storeLimitsOf(
   return new Map(
     stores.map((store) => {
       const usual = rate ?? (isTiflash(store) ? TIFLASH_LIMIT : TIKV_LIMIT);
-      const { addPeer = usual, removePeer = store.state === 'Offline' ? LIFTED : usual } =
+      const { addPeer = usual, removePeer = store.state === 'Offline' ? LIFTED_STORE_LIMIT : usual } =
         pasted.get(store.id) ?? {};
       const isPasted = pasted.has(store.id) || rate !== null;
-      return [store.id, { addPeer: addPeer || LIFTED, removePeer: removePeer || LIFTED, isPasted }];
+      return [
+        store.id,
+        { addPeer: addPeer || LIFTED_STORE_LIMIT, removePeer: removePeer || LIFTED_STORE_LIMIT, isPasted },
+      ];
     }),
   );
 }

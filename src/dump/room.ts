@@ -2,9 +2,9 @@ import { isSpecialUse } from '../model/placement/labels.ts';
 import type { Disk } from '../model/placement/score.ts';
 import { MIB } from '../model/settings/setting.ts';
 import type { ImportedCluster } from './cluster.ts';
-import { labelled } from './fit.ts';
+import { labelledStore } from './fit.ts';
 import type { Store } from './read/reading.ts';
-import type { Settings } from './settings.ts';
+import type { ImportedSettings } from './settings.ts';
 
 /** Decides which stores can take replicas. Facts and plans both use this file, so that they cannot disagree. */
 
@@ -22,7 +22,7 @@ export function diskOf(id: number, imported: ImportedCluster): Disk | null {
  * True if PD considers a store low on space. This goes by the free share of the disk and not by the score: on a small disk, even an empty
  * store has a huge score (pd: pkg/core/store.go, IsLowSpace).
  */
-export function isLowOnSpace(disk: Disk | null, replicas: number, settings: Settings): boolean {
+export function isLowOnSpace(disk: Disk | null, replicas: number, settings: ImportedSettings): boolean {
   if (disk === null || (replicas < settings.fewReplicas && disk.availableMib > ENOUGH_MIB)) return false;
   return disk.availableMib < disk.capacityMib * (1 - settings.lowSpaceRatio);
 }
@@ -32,6 +32,6 @@ export function isFull({ id, replicas }: Store, imported: ImportedCluster): bool
 }
 
 /** True if PD may send replicas to the store while it has room. That includes a store that is only Disconnected, for which PD waits. */
-export function isTarget({ id, state }: Store, imported: ImportedCluster): boolean {
-  return (state === 'Up' || state === 'Disconnected') && !isSpecialUse(labelled(id, imported));
+export function mayReceiveReplicas({ id, state }: Store, imported: ImportedCluster): boolean {
+  return (state === 'Up' || state === 'Disconnected') && !isSpecialUse(labelledStore(id, imported));
 }

@@ -2,13 +2,13 @@ import { numberOf } from './read/json.ts';
 import { durationMs, HOUR, MINUTE } from './time.ts';
 
 /** PD's settings, from `config show` or else the defaults of the cluster's version. */
-export type Settings = ReturnType<typeof settingsOf>;
+export type ImportedSettings = ReturnType<typeof importedSettingsOf>;
 
 /**
  * Returns PD's settings from the pasted config and the version's defaults. `voters` is how many voters most Regions have, and is the
  * default for `max-replicas`.
  */
-export function settingsOf(config: ReadonlyMap<string, string>, version: string, voters: number) {
+export function importedSettingsOf(config: ReadonlyMap<string, string>, version: string, voters: number) {
   const figure = (name: string, usual: number): number => numberOf(config.get(name)) ?? usual;
   const flag = (name: string, usual: boolean): boolean =>
     (config.get(name) ?? String(usual)).toLowerCase() === 'true';
@@ -70,12 +70,12 @@ const REPAIR_SWITCHES = {
   isolation: 'enable-location-replacement',
 } as const;
 
-export type Repair = keyof typeof REPAIR_SWITCHES;
+export type RepairKind = keyof typeof REPAIR_SWITCHES;
 
 /** Returns the name and value of the setting that prevents this kind of repair; null if none does (pd: pkg/schedule/checker). */
-export function settingAgainst(
-  repair: Repair,
-  settings: Settings,
+export function settingThatBlocks(
+  repair: RepairKind,
+  settings: ImportedSettings,
 ): readonly [name: string, value: string] | null {
   if (settings.isHalted) return ['halt-scheduling', 'true'];
   if (settings.replicaLimit === 0) return ['replica-schedule-limit', '0'];

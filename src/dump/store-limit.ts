@@ -19,14 +19,14 @@ export function removalCostOf(mib: number, isDown: boolean): number {
 }
 
 /** The value of a store limit that is lifted, as `store delete` sets it for `remove-peer`. PD treats a limit of 0 the same way. */
-export const LIFTED = 100_000_000;
+export const LIFTED_STORE_LIMIT = 100_000_000;
 
 /**
  * Returns the minimum time in which stores with these per-minute limits move replicas of the total `cost`. Each store starts with one
  * second's worth of tokens, and at least one Region's.
  */
-export function limitedMs(cost: number, limits: readonly number[]): number {
-  if (limits.length === 0 || limits.some((limit) => limit >= LIFTED)) return 0;
+export function minMsUnderLimits(cost: number, limits: readonly number[]): number {
+  if (limits.length === 0 || limits.some((limit) => limit >= LIFTED_STORE_LIMIT)) return 0;
   const savedUp = sum(limits, (limit) => Math.max(1, limit / 60));
   return Math.max(0, (MINUTE * (cost - savedUp)) / sum(limits, Number));
 }

@@ -1,5 +1,5 @@
-import { put } from '../model/words/statement.ts';
-import { answerText, regionText, storeText } from './compose.ts';
+import { formatStatement } from '../model/words/statement.ts';
+import { pdCtlOutput, regionText, storeText } from './compose.ts';
 import { importCluster } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE, exampleText } from './example.ts';
@@ -23,9 +23,9 @@ export function sentencesOf(imported: ImportedCluster): Sentence[] {
 }
 
 /** Returns all sentences about the texts in one English string, as the page shows them. */
-export const answerTo = (...texts: string[]): string =>
+export const findingsText = (...texts: string[]): string =>
   sentencesOf(importedFrom(...texts))
-    .map((sentence) => put(sentence, english).replaceAll('`', ''))
+    .map((sentence) => formatStatement(sentence, english).replaceAll('`', ''))
     .join(' ');
 
 /** The current time in tests, in seconds: 2025-03-04 10:00:00 UTC, as in `storeText`. */
@@ -129,7 +129,7 @@ export const QUESTIONS: readonly (readonly [question: string, text: string, answ
   [
     'why leaders are uneven',
     storesWith({ leader_count: 450 }, { leader_count: 0 }, { leader_count: 450 }) +
-      answerText('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
+      pdCtlOutput('scheduler config evict-leader-scheduler', { 'store-id-ranges': { 2: [] } }),
     'evict-leader-scheduler keeps leaders off store 2.',
   ],
   [

@@ -10,7 +10,7 @@ const EARLIEST = 1_420_070_400_000;
 const LATEST = 4_102_444_800_000;
 const LOGICAL = 262_144;
 
-export const plausible = (ms: number): number | null => (ms >= EARLIEST && ms < LATEST ? ms : null);
+export const plausibleTimeOrNull = (ms: number): number | null => (ms >= EARLIEST && ms < LATEST ? ms : null);
 
 /**
  * Returns the physical part of a PD timestamp; null if it is not plausible. The timestamp exceeds a safe integer, so this uses long
@@ -25,7 +25,7 @@ export function tsoMs(digits: string | undefined): number | null {
     ms = ms * 10 + Math.floor(rest / LOGICAL);
     rest %= LOGICAL;
   }
-  return plausible(ms);
+  return plausibleTimeOrNull(ms);
 }
 
 /** Returns the age of a PD timestamp at the time `atMs`, in milliseconds; null if either is unknown. */
@@ -44,18 +44,18 @@ function daysTo(year: number, month: number): number {
 const MOMENT = /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.(\d+))? ?(?:Z|([+-])(\d\d):?(\d\d))/;
 
 /** Parses a time in RFC 3339 or in the format of log lines. Null without a time zone, since the hour is then unknown. */
-export function momentMs(text: string): number | null {
+export function parseTimeMs(text: string): number | null {
   const found = MOMENT.exec(text);
   if (found === null) return null;
   const part = (i: number): number => Number(found[i] ?? 0);
   const zone = (found[8] === '-' ? -1 : 1) * (part(9) * HOUR + part(10) * MINUTE);
   const days = daysTo(part(1), part(2) - 1) + part(3) - 1;
   const ms = Number((found[7] ?? '').padEnd(3, '0').slice(0, 3));
-  return plausible(days * DAY + part(4) * HOUR + part(5) * MINUTE + part(6) * SECOND + ms - zone);
+  return plausibleTimeOrNull(days * DAY + part(4) * HOUR + part(5) * MINUTE + part(6) * SECOND + ms - zone);
 }
 
 /** Formats a time as `2024-01-22 08:01:38 UTC`. */
-export function utc(ms: number): string {
+export function formatUtc(ms: number): string {
   const days = Math.floor(ms / DAY);
   let month = Math.floor(days / 31);
   while (daysTo(1970, month + 1) <= days) month++;

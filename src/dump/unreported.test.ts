@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { regionText, rowKey, storeText } from './compose.ts';
 import { planOf } from './plan/index.ts';
 import { findingsOf } from './questions/index.ts';
-import { answerTo, importedFrom } from './testing.ts';
+import { findingsText, importedFrom } from './testing.ts';
 
 /** Returns the texts of a cluster with ten Regions, of which only the first `reported` have a leader. */
 function restarted(reported: number, thirdStore = 'Up'): [stores: string, regions: string] {
@@ -27,15 +27,17 @@ test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (report
   const both = restarted(reported);
   for (const texts of [both, [both[0]]]) {
     expect(factsOf(texts).filter(({ state }) => state === 'broken')).toEqual([]);
-    expect(answerTo(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
+    expect(findingsText(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
   }
-  expect(answerTo(...both)).toContain('If z2 dies, no Region stops. How many leaders move is unknown.');
+  expect(findingsText(...both)).toContain('If z2 dies, no Region stops. How many leaders move is unknown.');
   expect(planOf(importedFrom(...both), 'restart')).toEqual({ ok: false, error: ['plan.unreported'] });
 });
 
 test('traffic is a lower bound until the leaders have reported', () => {
-  expect(answerTo(...restarted(2))).toContain('may be higher');
-  expect(answerTo(...restarted(10))).not.toMatch(/may be higher|may have restarted|too few of the leaders/);
+  expect(findingsText(...restarted(2))).toContain('may be higher');
+  expect(findingsText(...restarted(10))).not.toMatch(
+    /may be higher|may have restarted|too few of the leaders/,
+  );
 });
 
 test('beside a dead store, a missing leader is still broken', () => {
@@ -45,7 +47,7 @@ test('beside a dead store, a missing leader is still broken', () => {
 });
 
 test('unsafe recovery is not suggested for Regions that have their majority', () => {
-  const answer = answerTo(...restarted(0, 'Offline'));
+  const answer = findingsText(...restarted(0, 'Offline'));
   expect(answer).toContain('Store 3 stays Offline because');
   expect(answer).not.toContain('unsafe');
 });

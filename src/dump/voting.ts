@@ -8,18 +8,18 @@ import type { Region } from './read/reading.ts';
  * The health of a replica. One that lags responds, but acknowledges no write until it has its snapshot (tikv: store/peer.rs,
  * collect_pending_peers).
  */
-export type Standing = 'votes' | 'lags' | 'silent';
+export type ReplicaHealth = 'votes' | 'lags' | 'silent';
 
 type Dies = (store: number) => boolean;
 
-export function standingOf(store: number, region: Region, imported: ImportedCluster): Standing {
+export function replicaHealthOf(store: number, region: Region, imported: ImportedCluster): ReplicaHealth {
   if (region.down.includes(store) || isDead(store, imported)) return 'silent';
   return region.pending.includes(store) ? 'lags' : 'votes';
 }
 
 /** Returns the stores on which the Region's replica does not respond. */
-export const silentOf = (region: Region, imported: ImportedCluster): number[] =>
-  replicasOf(region).filter((store) => standingOf(store, region, imported) === 'silent');
+export const silentStoresOf = (region: Region, imported: ImportedCluster): number[] =>
+  replicasOf(region).filter((store) => replicaHealthOf(store, region, imported) === 'silent');
 
 /** Returns a Region's voters; during a joint change, those of both configurations. */
 export const votersOf = ({ voters, outgoing }: Region): readonly number[] =>
@@ -37,28 +37,32 @@ const isQuorum = ({ voters, outgoing }: Region, counts: (store: number) => boole
 
 /** True if enough of a Region's voters respond to elect a leader. Otherwise only a store's return or a recovery helps. */
 export function hasMajority(region: Region, imported: ImportedCluster, dies: Dies = () => false): boolean {
-  return isQuorum(region, (store) => !dies(store) && standingOf(store, region, imported) !== 'silent');
+  return isQuorum(region, (store) => !dies(store) && replicaHealthOf(store, region, imported) !== 'silent');
 }
 
 /** True if enough of a Region's voters can acknowledge a write. */
-export function commits(region: Region, imported: ImportedCluster, dies: Dies = () => false): boolean {
-  return isQuorum(region, (store) => !dies(store) && standingOf(store, region, imported) === 'votes');
+export function canCommit(region: Region, imported: ImportedCluster, dies: Dies = () => false): boolean {
+  return isQuorum(region, (store) => !dies(store) && replicaHealthOf(store, region, imported) === 'votes');
 }
 
 /** True if a Region would keep a majority without the stores in `dies`, but only with a lagging replica. */
-export function waitsWithout(region: Region, imported: ImportedCluster, dies: Dies): boolean {
-  return region.pending.length > 0 && hasMajority(region, imported, dies) && !commits(region, imported, dies);
+export function needsLaggingReplica(region: Region, imported: ImportedCluster, dies: Dies): boolean {
+  return (
+    region.pending.length > 0 && hasMajority(region, imported, dies) && !canCommit(region, imported, dies)
+  );
 }
 
 /** Returns each store whose loss alone would leave the Region without a majority. */
-export function vitalOf(region: Region, imported: ImportedCluster): number[] {
+export function storesNeededForMajority(region: Region, imported: ImportedCluster): number[] {
   return votersOf(region).filter((voter) => !hasMajority(region, imported, (store) => store === voter));
 }
 
 /** Returns each store whose loss alone would make the Region's writes wait for a lagging replica. */
-export function awaitedOf(region: Region, imported: ImportedCluster): number[] {
+export function storesNeededToCommit(region: Region, imported: ImportedCluster): number[] {
   if (region.pending.length === 0) return [];
-  return votersOf(region).filter((voter) => waitsWithout(region, imported, (store) => store === voter));
+  return votersOf(region).filter((voter) =>
+    needsLaggingReplica(region, imported, (store) => store === voter),
+  );
 }
 
 /** True if a Region has a leader and a majority. PD can change a Region only through its leader (pd: pkg/schedule/checker/rule_checker.go). */

@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import type { Violation } from '../checks/check.ts';
 import type { Action } from '../model/command.ts';
-import type { Committed, Followed } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
@@ -11,7 +11,7 @@ import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
-import type { SometimesListener } from '../model/sometimes.ts';
+import type { CoverageListener } from '../model/sometimes.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
@@ -20,7 +20,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { Experiment } from './experiment/experiment.ts';
 import type { WriteFollower } from './experiment/follow-write.ts';
 import type { Scrape } from './metrics/families.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
 
 export interface EngineOptions {
   /** Keeps keyframes and the trace, so that `seek` can go back. Without them a run needs much less memory. */
@@ -48,7 +48,7 @@ export interface Refusal {
   readonly reason: RefusalStatement;
 }
 
-export interface Advanced {
+export interface AdvanceResult {
   readonly at: SimTime;
   readonly ended: boolean;
   /** The number of queue items that this call handled. */
@@ -145,14 +145,14 @@ export interface Engine {
    * Called each time a coverage point ("sometimes") is reached. Like `onRecord`, it is not called during a replay and must not call the
    * engine.
    */
-  onSometimes: SometimesListener | null;
+  onSometimes: CoverageListener | null;
 
   /**
    * Runs to `until` or to the end of the run, handling at most `itemsMax` queue items (unlimited by default). Call it again until `at`
    * equals `until` or `ended` is true. With `sparse` it keeps fewer keyframes: it arrives sooner, and later seeks into this range replay
    * more.
    */
-  advance(until: SimTime, itemsMax?: number, sparse?: boolean): Advanced;
+  advance(until: SimTime, itemsMax?: number, sparse?: boolean): AdvanceResult;
   /** Handles one queue item or command, or runs through the next message delivery or the next Raft tick. */
   step(what: 'event' | 'message' | 'tick'): void;
   /** Moves the cursor, and runs on if `at` lies beyond `newest`. Going back needs `history`. */
@@ -165,7 +165,7 @@ export interface Engine {
     condition: RunCondition,
     until: SimTime,
     itemsMax?: number,
-  ): Advanced & { readonly met: string | null };
+  ): AdvanceResult & { readonly met: string | null };
   /**
    * Replaces the document's commands, which may be given in any order. Results are kept up to the first difference, and a cursor
    * beyond it moves back there. Times outside the run are refused.
@@ -215,14 +215,14 @@ export interface Engine {
   /** Starts a history of the clients' operations from now on. Pass every record to its `observe`; it cannot follow a seek. */
   clientHistory(): { observe(record: TraceRecord): void; lines(): string[] };
   /** The transactions that an SQL database has executed after `since`; null if `process` is no such database. */
-  committed(process: ProcessId, since: Followed): Committed | null;
+  committed(process: ProcessId, since: SqlHistoryPosition): SqlHistory | null;
   /** The metrics that Prometheus would scrape from all servers now. The cursor must be at `newest`. */
   scrape(): Scrape;
   /** The fingerprint digits that a link carries, up to `until` or as far as the run has been computed. */
-  print(until: SimTime): RunPrint;
+  print(until: SimTime): LinkFingerprint;
   /**
    * The time by which this run has diverged from the one that `print` was made of; the divergence may be a little earlier. Null if
    * they agree as far as has been computed. The comparison ends at the first command that was changed after loading.
    */
-  differsFrom(print: RunPrint): SimTime | null;
+  differsFrom(print: LinkFingerprint): SimTime | null;
 }

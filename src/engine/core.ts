@@ -3,64 +3,72 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Violation } from '../checks/index.ts';
 import type { Action } from '../model/command.ts';
-import type { Committed, Followed } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { MarkRow, SeriesWindow } from '../model/series.ts';
 import type { HeatWindow } from '../model/heat.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
-import type { ExperimentSpec, OwnWrite } from '../model/experiment.ts';
-import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type { ExperimentSpec, CommandWriteProgress } from '../model/experiment.ts';
+import type { JournalWindow, RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
-import type { SometimesListener } from '../model/sometimes.ts';
+import type { CoverageListener } from '../model/sometimes.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
-import { isContinuation, keepsFromDraining, openEndOf } from '../scenario/document/continuation.ts';
-import { waitsUsOf } from '../scenario/document/distances.ts';
+import { isContinuation, keepsFromDraining, interactiveEndOf } from '../scenario/document/continuation.ts';
+import { waitThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { firstDifference, inOrder } from '../scenario/document/commands.ts';
-import type { Advanced, Caption, Engine, EngineOptions, Refusal, TraceFilter, TraceWindow } from './api.ts';
+import { firstDifference, sortCommands } from '../scenario/document/commands.ts';
+import type {
+  AdvanceResult,
+  Caption,
+  Engine,
+  EngineOptions,
+  Refusal,
+  TraceFilter,
+  TraceWindow,
+} from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
 import { hasReaders, hasTransactions } from '../scenario/workloads/traits.ts';
 import { AnalysisHistory } from './analysis/analysis-history.ts';
 import { Experiment } from './experiment/experiment.ts';
 import { CommandFollower } from './experiment/follow-command.ts';
-import { committedIn } from './frames/committed.ts';
+import { committedTxnsIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
 import { WriteFollower } from './experiment/follow-write.ts';
 import { SORTER_FILTER, sorterViewOf } from './frames/sorter.ts';
 import { type MessageView, spaceTimeOf } from './frames/spacetime.ts';
-import { Delivered } from './journal/delivered.ts';
+import { RecentRaftBatches } from './journal/delivered.ts';
 import { Journal } from './journal/journal.ts';
-import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
+import { KEYFRAME_SPACING, SPARSE_KEYFRAME_SPACING, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
-import { PrintLog } from './history/print-log.ts';
+import { FingerprintLog } from './history/print-log.ts';
 import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
-import { futile } from './actions/futile.ts';
-import { discouraged, impossible } from './actions/index.ts';
+import { whyFaultIsFutile } from './actions/futile.ts';
+import { whyDiscouraged, whyImpossible } from './actions/index.ts';
 import { withRolesFilled } from './actions/roles.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { Analysis } from './analysis/analysis.ts';
-import { RESTLESS } from './outcome/rest.ts';
+import { NEVER_IDLE } from './outcome/rest.ts';
 import { readerSamples, ReadHistory } from './reads/index.ts';
-import { withCaptionWords } from './run/beats.ts';
+import { withCaptionText } from './run/beats.ts';
 import type { Run } from './run/run.ts';
 import { unequalRegions } from './servers/replicas.ts';
 import type { Scrape } from './metrics/families.ts';
 import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
-import type { Describe } from './history/trace-store.ts';
-import { Waiting } from './history/run-until.ts';
-import { LIFE_KINDS } from '../model/txn-lives.ts';
+import type { DescribeEvent } from './history/trace-store.ts';
+import { ConditionWatcher } from './history/run-until.ts';
+import { TXN_TIMELINE_KINDS } from '../model/txn-lives.ts';
 import { Meter } from './figures/meter.ts';
 import { measureRange } from './figures/range.ts';
-import { summaryOf, type Recorded } from './figures/summary.ts';
-import { findFreeze } from './experiment/find-freeze.ts';
+import { summaryOf, type RunWithMeasurements } from './figures/summary.ts';
+import { findMergeFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 import type { LagId, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
@@ -73,7 +81,7 @@ interface History {
   readonly trace: TraceHistory;
   readonly selfTest: ReplaySelfTest;
   readonly journal: Journal;
-  readonly delivered: Delivered;
+  readonly delivered: RecentRaftBatches;
 }
 
 /** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
@@ -96,15 +104,15 @@ export class EngineCore implements Omit<
   private newestSometimes = 0;
   private analysisHistory: AnalysisHistory;
   /** The run's idle state at the newest computed moment. */
-  private rest = RESTLESS;
-  private readonly prints = new PrintLog();
+  private rest = NEVER_IDLE;
+  private readonly prints = new FingerprintLog();
   private given: ScenarioDoc;
   /** Caches the timeline marks with their caption text filled in, because the page is sent the marks whenever the array's identity changes. */
   private wordedMarks = new WeakMap<readonly MarkRow[], readonly MarkRow[]>();
   /** The condition that `advanceUntil` is waiting for; null outside that call. */
-  private waiting: Waiting | null = null;
+  private waiting: ConditionWatcher | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
-  onSometimes: SometimesListener | null = null;
+  onSometimes: CoverageListener | null = null;
 
   constructor(
     run: Run,
@@ -122,15 +130,15 @@ export class EngineCore implements Omit<
           trace: new TraceHistory(
             options.recordsMax,
             options.keptKinds ?? [],
-            ...(hasTransactions(run.scenario) ? [LIFE_KINDS] : []),
+            ...(hasTransactions(run.scenario) ? [TXN_TIMELINE_KINDS] : []),
           ),
           selfTest: new ReplaySelfTest(),
           journal: new Journal(
-            waitsUsOf(run.scenario),
+            waitThresholdUs(run.scenario),
             new Meter(run),
             hasReaders(run.scenario) ? new ReadHistory(run.scenario) : null,
           ),
-          delivered: new Delivered(),
+          delivered: new RecentRaftBatches(),
         }
       : null;
     this.listen();
@@ -221,7 +229,7 @@ export class EngineCore implements Omit<
 
   /* ---- moving --------------------------------------------------------------------------------------- */
 
-  advance(goal: SimTime, itemsMax = Infinity, sparse = false): Advanced {
+  advance(goal: SimTime, itemsMax = Infinity, sparse = false): AdvanceResult {
     // Simulated time is in whole microseconds, but the page's playhead may be fractional.
     const until = Math.floor(goal);
     let handled = 0;
@@ -232,7 +240,7 @@ export class EngineCore implements Omit<
       this.note();
       return { at: this.at, ended: this.ended, handled };
     }
-    const spacing = sparse ? ITEMS_BETWEEN_SPARSE : ITEMS_BETWEEN;
+    const spacing = sparse ? SPARSE_KEYFRAME_SPACING : KEYFRAME_SPACING;
     for (;;) {
       const portion = Math.min(itemsMax - handled, history.keyframes.itemsLeft(run, spacing));
       const count = run.advance(until, portion);
@@ -245,11 +253,11 @@ export class EngineCore implements Omit<
 
   advanceUntil(
     condition: RunCondition,
-    describe: Describe,
+    describe: DescribeEvent,
     until: SimTime,
     itemsMax = Infinity,
-  ): Advanced & { readonly met: string | null } {
-    const waiting = new Waiting(condition, this.run, describe);
+  ): AdvanceResult & { readonly met: string | null } {
+    const waiting = new ConditionWatcher(condition, this.run, describe);
     this.waiting = waiting;
     // A caption at a fixed time leaves no trace record, so stop at its time explicitly.
     const beats = condition.on === 'caption' ? this.document.beats : [];
@@ -324,7 +332,7 @@ export class EngineCore implements Omit<
     if (commands.length > LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
     for (const { at, do: what } of commands)
       if (!Number.isInteger(at) || at < 0 || at > untilUs) return fail(['no.moment', what, at, untilUs]);
-    const sorted = inOrder(commands);
+    const sorted = sortCommands(commands);
     const differsAt = firstDifference(document.commands, sorted);
     const { at } = this;
     this.setCommands(sorted);
@@ -369,7 +377,7 @@ export class EngineCore implements Omit<
 
   private documentWith(commands: readonly ScenarioCommand[]): ScenarioDoc {
     const next = commands === this.given.commands ? this.given : { ...this.given, commands };
-    const untilUs = this.options.isOpenEnded === true ? openEndOf(next) : next.untilUs;
+    const untilUs = this.options.isOpenEnded === true ? interactiveEndOf(next) : next.untilUs;
     return untilUs === next.untilUs ? next : { ...next, untilUs };
   }
 
@@ -384,9 +392,9 @@ export class EngineCore implements Omit<
     const at = conductor.situation(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
-      impossible(action, at) ??
-      discouraged(action, at) ??
-      (unfit === null ? futile(action, world) : ['no.sink', unfit])
+      whyImpossible(action, at) ??
+      whyDiscouraged(action, at) ??
+      (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
     );
   }
 
@@ -398,7 +406,7 @@ export class EngineCore implements Omit<
 
   marks(): readonly MarkRow[] {
     const { marks } = this.analysisHistory.analysis;
-    const worded = this.wordedMarks.get(marks) ?? withCaptionWords(marks, this.document.beats);
+    const worded = this.wordedMarks.get(marks) ?? withCaptionText(marks, this.document.beats);
     this.wordedMarks.set(marks, worded);
     return worded;
   }
@@ -424,7 +432,7 @@ export class EngineCore implements Omit<
     return measureRange(this.recorded, range);
   }
 
-  private get recorded(): Recorded {
+  private get recorded(): RunWithMeasurements {
     return { run: this.run, meter: this.past.journal.meter, analysis: this.analysisHistory.analysis };
   }
 
@@ -433,7 +441,7 @@ export class EngineCore implements Omit<
   }
 
   /** Returns the trace records that match `filter`. Without `describe`, the filter's text is matched only against event kinds. */
-  search(filter: TraceFilter, describe?: Describe): TraceWindow {
+  search(filter: TraceFilter, describe?: DescribeEvent): TraceWindow {
     if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
     // Leave out records at the cursor's own time that the run has not reached yet.
     const end = filter.before <= this.at ? this.traceLength : Infinity;
@@ -483,10 +491,10 @@ export class EngineCore implements Omit<
   }
 
   freezesAt(region: RegionId): SimTime | null {
-    return findFreeze(this.copyAt(this.at), region);
+    return findMergeFreeze(this.copyAt(this.at), region);
   }
 
-  followCommand(write: OwnWrite['write']): CommandFollower {
+  followCommand(write: CommandWriteProgress['write']): CommandFollower {
     return new CommandFollower(this.copyAt(write.at - 1), write);
   }
 
@@ -499,7 +507,7 @@ export class EngineCore implements Omit<
     );
   }
 
-  raftMessage(name: MessageName): RaftMessageContent | null {
+  raftMessage(name: RaftMessageRef): RaftMessageContent | null {
     return this.past.delivered.contentOf(name, this.run.world);
   }
 
@@ -515,8 +523,8 @@ export class EngineCore implements Omit<
     return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), { region, contentOf });
   }
 
-  committed(process: ProcessId, since: Followed): Committed | null {
-    return committedIn(this.run.world, process, since);
+  committed(process: ProcessId, since: SqlHistoryPosition): SqlHistory | null {
+    return committedTxnsIn(this.run.world, process, since);
   }
 
   scrape(): Scrape {
@@ -537,11 +545,11 @@ export class EngineCore implements Omit<
     return history === null ? analysisHistory.analysis : analysisHistory.chronicleAt(run, history.keyframes);
   }
 
-  print(until: SimTime): RunPrint {
+  print(until: SimTime): LinkFingerprint {
     return this.prints.upTo(until);
   }
 
-  differsFrom(print: RunPrint): SimTime | null {
+  differsFrom(print: LinkFingerprint): SimTime | null {
     const until = Math.min(
       this.document.untilUs,
       firstDifference(this.given.commands, this.document.commands),
@@ -613,7 +621,7 @@ export class EngineCore implements Omit<
   }
 
   /** Call after advancing. If the run is at its newest moment, records that, and saves a keyframe if one is due. */
-  private note(spacing = ITEMS_BETWEEN): void {
+  private note(spacing = KEYFRAME_SPACING): void {
     const { world } = this.run;
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
     this.newestAt = world.now;

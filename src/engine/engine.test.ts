@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { Rng } from '../base/rng.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT, storyOf } from './testing.ts';
+import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY, storyOf } from './testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
 
 describe('determinism', () => {
   test('the same document gives the same fingerprint, with and without history, in portions of any size', () => {
-    const whole = engineAt(SHORT, 3 * S);
+    const whole = engineAt(SHORT_STORY, 3 * S);
     expect(whole.at).toBe(3 * S);
-    const headless = engineOf(SHORT, false);
+    const headless = engineOf(SHORT_STORY, false);
     headless.advance(3 * S);
-    const portions = engineOf(SHORT, false);
+    const portions = engineOf(SHORT_STORY, false);
     for (let i = 0; portions.at < 3 * S; i++)
       portions.advance(Math.min(3 * S, portions.at + 37 * MS + i), 1 + (i % 300));
     for (const other of [headless, portions]) {

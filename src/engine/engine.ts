@@ -4,7 +4,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import type { SimTime } from '../model/time.ts';
 import { english } from '../model/words/index.ts';
-import { wordedInspection } from '../model/words/worded-inspection.ts';
+import { formatInspection } from '../model/words/worded-inspection.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine, EngineOptions, TraceFilter } from './api.ts';
 import { EngineCore } from './core.ts';
@@ -22,7 +22,7 @@ export function createEngine(scenario: ScenarioDoc, options: EngineOptions): Res
 class WholeEngine extends EngineCore implements Engine {
   inspect(ref: EntityRef): ReturnType<Engine['inspect']> {
     const found = details(this, ref);
-    return found === null ? null : wordedInspection(found, english);
+    return found === null ? null : formatInspection(found, english);
   }
 
   details(ref: EntityRef): ReturnType<Engine['details']> {

@@ -6,14 +6,18 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { click } from './free-play.ts';
 import { createEngine } from './index.ts';
 import type { Engine } from './index.ts';
-import { changed } from './outcome/testing.ts';
-import { lighter, storyOf } from './testing.ts';
+import { changedScenario } from './outcome/testing.ts';
+import { withLighterLoad, storyOf } from './testing.ts';
 
 const CONTINUE: Action = { do: 'continueRun' };
 const ALONE = { keeps: 'nothing', continues: 'always' } as const;
-const DRAINS = changed(storyOf('full-hands', { commands: [] }), [], ['workload[0].endAtUs=1s', 'untilUs=6s']);
+const DRAINS = changedScenario(
+  storyOf('full-hands', { commands: [] }),
+  [],
+  ['workload[0].endAtUs=1s', 'untilUs=6s'],
+);
 /** A lighter load, which still has more than 50 writes answered in the two seconds for which a run continues at least. */
-const LIGHT = lighter(DRAINS, 3);
+const LIGHT = withLighterLoad(DRAINS, 3);
 
 function openAt(scenario: ScenarioDoc, at: number, history = true): Engine {
   const built = createEngine(scenario, { history, isOpenEnded: true });
@@ -28,7 +32,7 @@ const scriptOf = ({ doc }: Engine) => doc.commands.map((command) => `${command.a
 describe.each([
   ['stopped when it drained', LIGHT, Infinity],
   ['drained long before its end', { ...LIGHT, stopWhenDrained: false }, Infinity],
-  ['was kept from draining by its script', changed(LIGHT, ['5s get key=a']), 4 * US_PER_S],
+  ['was kept from draining by its script', changedScenario(LIGHT, ['5s get key=a']), 4 * US_PER_S],
   ['is under load', LIGHT, US_PER_S / 2],
   ['has no load', storyOf('hlc-split'), Infinity],
 ])('a run that %s', (_, scenario, clickAt) => {
@@ -73,7 +77,11 @@ test.each([
   ['pause', 'resume'],
 ])('a client resumes its load after a %s that hid the continuation from it', (stop, start) => {
   const engine = openAt(
-    changed(DRAINS, [`2s ${stop} process=client-1`, '3s continueRun', `4s ${start} process=client-1`]),
+    changedScenario(DRAINS, [
+      `2s ${stop} process=client-1`,
+      '3s continueRun',
+      `4s ${start} process=client-1`,
+    ]),
     4 * US_PER_S,
   );
   const before = answered(engine);
@@ -82,7 +90,7 @@ test.each([
 });
 
 describe('a click stops the script', () => {
-  const scenario = changed(DRAINS, [
+  const scenario = changedScenario(DRAINS, [
     ...[
       '0.2s kill process=store-3',
       '0.2s fault id=f fault=slow-disk process=store-2',

@@ -4,7 +4,7 @@ import { setPaths } from '../scenario/document/set.ts';
 import type { Action } from '../model/command.ts';
 import { createEngine } from './index.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 
 interface Told {
   /** The state changes of the changefeeds, without their times. */
@@ -30,7 +30,7 @@ function run(
   built.value.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed')
       changefeeds.push(
-        `${event.changefeed} ${event.state}: ${put(event.reason, english).replaceAll(/[\d. ]+ms · \d+/g, ' TS')}`,
+        `${event.changefeed} ${event.state}: ${formatStatement(event.reason, english).replaceAll(/[\d. ]+ms · \d+/g, ' TS')}`,
       );
     else if (event.kind === 'gc.collected' && event.cluster === 'upstream')
       versionsCollected += event.versions;

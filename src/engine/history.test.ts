@@ -6,11 +6,11 @@ import { libraryDoc } from '../scenario/library/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { buildWorld } from './servers/build.ts';
 import { createEngine } from './engine.ts';
-import { ITEMS_BETWEEN, Keyframes } from './history/keyframes.ts';
+import { KEYFRAME_SPACING, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { Run } from './run/run.ts';
 import { TraceStore } from './history/trace-store.ts';
-import { Watch } from './run/watch.ts';
+import { RunMonitors } from './run/watch.ts';
 
 function record(n: number, at = n * 10): TraceRecord {
   return {
@@ -82,7 +82,7 @@ describe('keyframes', () => {
   const runOf = (): Run => {
     const built = buildWorld(scenario);
     if (!built.ok) throw new Error(built.error);
-    return new Run(scenario, built.value, new Watch(scenario, true));
+    return new Run(scenario, built.value, new RunMonitors(scenario, true));
   };
 
   test('a run that goes on from one is the run that was not interrupted', () => {
@@ -93,7 +93,7 @@ describe('keyframes', () => {
     for (let moment = 0; moment < 6_000_000; moment += rng.between(1, 400_000)) {
       run.advance(moment, Infinity);
       // Only the count of handled items decides when the next keyframe is kept.
-      run.world.handled += ITEMS_BETWEEN;
+      run.world.handled += KEYFRAME_SPACING;
       frames.maybeKeep(run);
       prints.push({ at: run.world.now, print: run.world.fingerprint.hex() });
     }
@@ -113,7 +113,7 @@ describe('keyframes', () => {
     let most = 0;
     for (let i = 1; i <= 150; i++) {
       run.advance(i * 40_000, Infinity);
-      run.world.handled = i * ITEMS_BETWEEN;
+      run.world.handled = i * KEYFRAME_SPACING;
       frames.maybeKeep(run);
       most = Math.max(most, frames.bytesKept);
     }
@@ -143,7 +143,7 @@ describe('keyframes', () => {
     const run = runOf();
     const frames = new Keyframes(run);
     run.world.now = 60_000_000;
-    run.world.handled = ITEMS_BETWEEN - 1;
+    run.world.handled = KEYFRAME_SPACING - 1;
     frames.maybeKeep(run);
     expect(frames.count).toBe(1);
     run.world.handled++;

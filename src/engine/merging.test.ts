@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replay } from './incidents/testing.ts';
+import { replayIncident } from './incidents/testing.ts';
 
 /**
  * Store 5 catches up on Region 1 by a snapshot from an agent, so the leader does not know where that log begins, and prepares a merge that
@@ -9,7 +9,7 @@ import { replay } from './incidents/testing.ts';
 test('a Region gives no snapshot while it is being merged', () => {
   const stores = ['az-1', 'az-2', 'az-3', 'az-3', 'az-3'].map((zone) => ({ az: zone }));
   const region = { voters: [1, 2, 3, 4, 5], leader: 1 };
-  const run = replay({
+  const run = replayIncident({
     seconds: 8,
     cluster: { stores, replicas: 5, splitKeys: ['m'], regions: [region, region] },
     set: ['replication.mode=broadcast', 'replication.snapshotFrom=agent', 'raft.logGcCountLimit=8'],

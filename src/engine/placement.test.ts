@@ -1,11 +1,11 @@
 import { ok } from '../base/result.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import { describe, expect, it } from 'vitest';
 import { parseTimed } from '../scenario/actions/parse-action.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
-import { engineOf, storyOf, told } from './testing.ts';
+import { engineOf, storyOf, refusalText } from './testing.ts';
 
 const S = 1_000_000;
 const SIX_STORES = [1, 1, 2, 2, 3, 3].map((zone) => ({ az: `az-${zone}` }));
@@ -33,7 +33,9 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   const events: TraceEvent[] = [];
   engine.onRecord = ({ event }) => void events.push(event);
   const operators = () =>
-    events.flatMap((event) => (event.kind === 'pd.operator-created' ? [put(event.says, english)] : []));
+    events.flatMap((event) =>
+      event.kind === 'pd.operator-created' ? [formatStatement(event.says, english)] : [],
+    );
   const at = (seconds: number) => {
     engine.advance(seconds * S);
     expect([...engine.refusals, ...engine.violations]).toEqual([]);
@@ -238,10 +240,10 @@ describe('placement rules', () => {
       'engine=tiflash, host=h1',
     );
     expect(run.layoutAt(9)).toEqual(['1* 2 3 4 5 6 7L 9L']);
-    expect(told(run.engine.impossible({ do: 'addPeer', region: 1, store: 10 }))).toMatch(
+    expect(refusalText(run.engine.impossible({ do: 'addPeer', region: 1, store: 10 }))).toMatch(
       /can hold only learners/,
     );
-    expect(told(run.engine.impossible({ do: 'addStore', az: 'az-1', labels: 'zone=x' }))).toMatch(
+    expect(refusalText(run.engine.impossible({ do: 'addStore', az: 'az-1', labels: 'zone=x' }))).toMatch(
       /^expected labels/,
     );
   });
@@ -270,7 +272,7 @@ describe('placement rules', () => {
   it('leave max-replicas nothing to change without the default rule', () => {
     const run = started(parsed({ placement: { rules: [voters(5, { id: 'five' })] } }));
     expect(run.at(1).map(({ stores }) => stores.length)).toEqual(Array(6).fill(5));
-    expect(told(run.engine.impossible({ do: 'pdConfig', name: 'max-replicas', value: '3' }))).toMatch(
+    expect(refusalText(run.engine.impossible({ do: 'pdConfig', name: 'max-replicas', value: '3' }))).toMatch(
       /pd\/default/,
     );
   });

@@ -4,7 +4,7 @@ import { reportOf } from './analysis/report.ts';
 import type { WrittenFile } from './api.ts';
 import type { EngineCore } from './core.ts';
 import { inspect } from './frames/inspect.ts';
-import { writtenIn } from './frames/servers.ts';
+import { writtenFilesIn } from './frames/servers.ts';
 
 /** The human-readable queries of a run: inspections, the report, files, and events in English. A run plays without this module. */
 
@@ -15,7 +15,7 @@ export function details(core: EngineCore, ref: EntityRef): Inspection | null {
 }
 
 export function written(core: EngineCore): readonly WrittenFile[] {
-  return writtenIn(core.runAtCursor.world);
+  return writtenFilesIn(core.runAtCursor.world);
 }
 
 export function report(core: EngineCore): Report {

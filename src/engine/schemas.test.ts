@@ -3,8 +3,8 @@ import { must } from '../base/assert.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { parseAction } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { bankAndJournal, ddlAt, tablesInto } from '../scenario/library/table-parts.ts';
-import { FIRST_LIGHT, engineOf, storyOf, told } from './testing.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from '../scenario/library/table-parts.ts';
+import { FIRST_LIGHT, engineOf, storyOf, refusalText } from './testing.ts';
 
 const S = 1_000_000;
 const MYSQL = 'mysql://mysql-1/';
@@ -17,7 +17,12 @@ function played(
 ) {
   const { cluster } = storyOf('ddl-every-kind');
   const scenario = storyOf('ddl-every-kind', {
-    ...{ cluster: { ...cluster, ...tablesInto(sink), ...more }, commands, beats: [], stopWhenDrained: false },
+    ...{
+      cluster: { ...cluster, ...tablesClusterWithSink(sink), ...more },
+      commands,
+      beats: [],
+      stopWhenDrained: false,
+    },
     workload: bankAndJournal(loadS, 150),
   });
   const engine = engineOf(scenario, false);
@@ -116,12 +121,12 @@ describe('schema changes', () => {
     const action = parseAction(`ddl ${text}`);
     if (!action.ok) throw new Error(action.error);
     const acted = played(MYSQL, []).engine.act(action.value);
-    expect(acted.ok ? '' : told(acted.error)).toContain(reason);
+    expect(acted.ok ? '' : refusalText(acted.error)).toContain(reason);
   });
 
   test('a document without tables refuses them', () => {
     const acted = engineOf(FIRST_LIGHT, false).act({ do: 'ddl', op: 'createTable', table: 'journal' });
-    expect(acted.ok ? '' : told(acted.error)).toContain('cluster.tables');
+    expect(acted.ok ? '' : refusalText(acted.error)).toContain('cluster.tables');
   });
 });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { replay, WRITERS } from './incidents/testing.ts';
+import { replayIncident, WRITERS } from './incidents/testing.ts';
 
 test('a follower traces the commit of entries that arrive together with a snapshot', () => {
   // The snapshot is so slow that the leader stops waiting and sends the next entry. Pausing the store makes it receive both in one poll.
-  const { all, first, engine } = replay({
+  const { all, first, engine } = replayIncident({
     seconds: 12,
     workload: [{ ...WRITERS, endAtUs: '1.5s' }],
     set: ['raft.logGcCountLimit=8', 'raft.logGcTickUs=300ms', 'net.keepaliveTimeoutUs=13s'],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SometimesListener } from '../model/sometimes.ts';
+import type { CoverageListener } from '../model/sometimes.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine } from './api.ts';
 import { engineOf, storyOf } from './testing.ts';
@@ -13,14 +13,14 @@ const SCANNING = storyOf('first-light', {
   untilUs: 4 * S,
 });
 
-function listenTo(engine: Engine): Parameters<SometimesListener>[] {
-  const heard: Parameters<SometimesListener>[] = [];
+function listenTo(engine: Engine): Parameters<CoverageListener>[] {
+  const heard: Parameters<CoverageListener>[] = [];
   engine.onSometimes = (...mark) => void heard.push(mark);
   return heard;
 }
 
 /** Returns the coverage points that a run reports when it is played straight to `until`. */
-function marksOf(scenario: ScenarioDoc, until: number): Parameters<SometimesListener>[] {
+function marksOf(scenario: ScenarioDoc, until: number): Parameters<CoverageListener>[] {
   const engine = engineOf(scenario, false);
   const heard = listenTo(engine);
   engine.advance(until);

@@ -1,6 +1,6 @@
 import { must } from '../base/assert.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import { parseTimed } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -16,7 +16,7 @@ export function storyOf(id: string, changes: Partial<ScenarioDoc> = {}): Scenari
 }
 
 /** Returns the scenario with think times multiplied by `times`, since most events of a run come from its load. Tests only. */
-export function lighter(scenario: ScenarioDoc, times: number): ScenarioDoc {
+export function withLighterLoad(scenario: ScenarioDoc, times: number): ScenarioDoc {
   const workload = scenario.workload.map((load) =>
     'thinkUs' in load ? { ...load, thinkUs: times * load.thinkUs } : load,
   );
@@ -46,7 +46,7 @@ export function engineAt(scenario: ScenarioDoc, until: number): Engine {
 export const FIRST_LIGHT = storyOf('first-light', { commands: [] });
 
 /** The cluster of `FIRST_LIGHT` with a script that fits into three seconds. Tests only. */
-export const SHORT = storyOf('first-light', {
+export const SHORT_STORY = storyOf('first-light', {
   commands: [
     { at: 1_500 * MS, do: 'transferLeader', region: 2, store: 3 },
     { at: 2_500 * MS, do: 'splitRegion', region: 5, key: 's' },
@@ -69,12 +69,12 @@ export const SHORT = storyOf('first-light', {
 });
 
 /** Formats a refusal in English; '' if `reason` is null. */
-export function told(reason: RefusalStatement | null): string {
-  return reason === null ? '' : put(reason, english);
+export function refusalText(reason: RefusalStatement | null): string {
+  return reason === null ? '' : formatStatement(reason, english);
 }
 
 /** Plays a story with another script for `seconds`. Lines are written as for `--do`, without `at=`. Tests only. */
-export function scripted(id: string, seconds: number, script: readonly string[]): Engine {
+export function playScript(id: string, seconds: number, script: readonly string[]): Engine {
   const commands = script.map((line) => {
     const parsed = parseTimed(`at=${line}`);
     if (!parsed.ok) throw new Error(parsed.error);

@@ -1,5 +1,5 @@
 import type { FaultKind } from './fault.ts';
-import { checkParams, numberOf, numberParam, offsetParam, processParam, textOf } from './fault.ts';
+import { checkParams, paramNumber, numberParam, offsetParam, processParam, paramText } from './fault.ts';
 
 /** The limit on drift is 10 %, far beyond anything real: ordinary clock crystals drift by less than 100 ppm. */
 const params = [
@@ -24,16 +24,16 @@ export const clockSkew: FaultKind = {
   check: (given) => checkParams('clock-skew', params, given),
   says: (given) => [
     'fault.clock-skewed',
-    textOf(given, 'process'),
-    numberOf(given, 'offsetUs'),
-    numberOf(given, 'driftPpm'),
+    paramText(given, 'process'),
+    paramNumber(given, 'offsetUs'),
+    paramNumber(given, 'driftPpm'),
   ],
   effects: (given) => [
     {
       type: 'clock-skew',
-      process: textOf(given, 'process'),
-      offsetUs: numberOf(given, 'offsetUs'),
-      driftPpm: numberOf(given, 'driftPpm'),
+      process: paramText(given, 'process'),
+      offsetUs: paramNumber(given, 'offsetUs'),
+      driftPpm: paramNumber(given, 'driftPpm'),
     },
   ],
 };

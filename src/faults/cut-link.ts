@@ -1,6 +1,6 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams } from './fault.ts';
-import { linkParams, endsOf, onLink } from './link.ts';
+import { linkParams, endsOf, linkEffects } from './link.ts';
 
 const params = linkParams();
 
@@ -13,5 +13,5 @@ export const cutLink: FaultKind = {
   example: { from: 'store-1', to: 'store-2' },
   check: (given) => checkParams('cut-link', params, given),
   says: (given) => ['fault.link-cut', ...endsOf(given)],
-  effects: (given) => onLink(given, (from, to) => ({ type: 'link-cut', from, to })),
+  effects: (given) => linkEffects(given, (from, to) => ({ type: 'link-cut', from, to })),
 };

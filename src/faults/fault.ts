@@ -120,11 +120,11 @@ export function checkParams(
   return ok(Object.fromEntries(complete));
 }
 
-export function textOf(params: FaultParams, name: string): string {
+export function paramText(params: FaultParams, name: string): string {
   return String(must(params[name], `fault parameter ${name}`));
 }
 
-export function numberOf(params: FaultParams, name: string): number {
+export function paramNumber(params: FaultParams, name: string): number {
   return Number(must(params[name], `fault parameter ${name}`));
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { FaultParams } from './index.ts';
 import { FAULTS, findFault } from './index.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 
 const world = { zones: ['az-1', 'az-2', 'az-3'] };
 
@@ -15,14 +15,14 @@ function effectsOf(id: string, given: FaultParams) {
 function errorOf(id: string, given: FaultParams): string {
   const kind = findFault(id);
   const checked = kind.ok ? kind.value.check(given) : kind;
-  return checked.ok ? 'accepted' : put(checked.error, english);
+  return checked.ok ? 'accepted' : formatStatement(checked.error, english);
 }
 
 describe.each(FAULTS.map((kind) => [kind.id, kind] as const))('%s', (id, kind) => {
   test('accepts its own example, says what it does and has an effect', () => {
     const checked = kind.check(kind.example);
     if (!checked.ok) throw new Error(errorOf(id, kind.example));
-    expect(put(kind.says(checked.value), english)).not.toMatch(/undefined|NaN/);
+    expect(formatStatement(kind.says(checked.value), english)).not.toMatch(/undefined|NaN/);
     expect(kind.effects(checked.value, world).length).toBeGreaterThan(0);
     expect(kind.check(checked.value)).toEqual(checked);
   });

@@ -1,7 +1,7 @@
 import type { Effect } from '../model/effect.ts';
-import type { Ways } from '../model/words/faults.ts';
+import type { LinkDirections } from '../model/words/faults.ts';
 import type { FaultParam, FaultParams } from './fault.ts';
-import { choiceParam, endpointParam, textOf } from './fault.ts';
+import { choiceParam, endpointParam, paramText } from './fault.ts';
 
 /** The parameters that all link faults share: two ends and a direction. */
 export function linkParams(): FaultParam[] {
@@ -13,13 +13,17 @@ export function linkParams(): FaultParam[] {
 }
 
 /** Returns a link fault's two ends and direction, as arguments for its statement. */
-export function endsOf(params: FaultParams): readonly [from: string, to: string, ways: Ways] {
-  return [textOf(params, 'from'), textOf(params, 'to'), textOf(params, 'ways') === 'one' ? 'one' : 'both'];
+export function endsOf(params: FaultParams): readonly [from: string, to: string, ways: LinkDirections] {
+  return [
+    paramText(params, 'from'),
+    paramText(params, 'to'),
+    paramText(params, 'ways') === 'one' ? 'one' : 'both',
+  ];
 }
 
 /** Returns a link fault's effect for one or both directions, as its `ways` parameter says. */
-export function onLink(params: FaultParams, effect: (from: string, to: string) => Effect): Effect[] {
-  const from = textOf(params, 'from');
-  const to = textOf(params, 'to');
-  return textOf(params, 'ways') === 'one' ? [effect(from, to)] : [effect(from, to), effect(to, from)];
+export function linkEffects(params: FaultParams, effect: (from: string, to: string) => Effect): Effect[] {
+  const from = paramText(params, 'from');
+  const to = paramText(params, 'to');
+  return paramText(params, 'ways') === 'one' ? [effect(from, to)] : [effect(from, to), effect(to, from)];
 }

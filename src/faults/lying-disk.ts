@@ -1,5 +1,5 @@
 import type { FaultKind } from './fault.ts';
-import { checkParams, processParam, textOf } from './fault.ts';
+import { checkParams, processParam, paramText } from './fault.ts';
 
 const params = [processParam('process', 'a store')];
 
@@ -12,6 +12,6 @@ export const lyingDisk: FaultKind = {
   breaksPromises: true,
   example: { process: 'store-1' },
   check: (given) => checkParams('lying-disk', params, given),
-  says: (given) => ['fault.disk-lies', textOf(given, 'process')],
-  effects: (given) => [{ type: 'disk-lies', process: textOf(given, 'process') }],
+  says: (given) => ['fault.disk-lies', paramText(given, 'process')],
+  effects: (given) => [{ type: 'disk-lies', process: paramText(given, 'process') }],
 };

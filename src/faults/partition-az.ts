@@ -1,6 +1,6 @@
 import type { Effect } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
-import { zoneParam, checkParams, textOf } from './fault.ts';
+import { zoneParam, checkParams, paramText } from './fault.ts';
 
 const params = [zoneParam('az', 'the zone that is cut off')];
 
@@ -12,9 +12,9 @@ export const partitionZone: FaultKind = {
   params,
   example: { az: 'az-1' },
   check: (given) => checkParams('partition-az', params, given),
-  says: (given) => ['fault.zone-cut-off', textOf(given, 'az')],
+  says: (given) => ['fault.zone-cut-off', paramText(given, 'az')],
   effects: (given, world) => {
-    const zone = textOf(given, 'az');
+    const zone = paramText(given, 'az');
     return world.zones
       .filter((other) => other !== zone)
       .flatMap((other): Effect[] => [

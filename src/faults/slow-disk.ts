@@ -1,6 +1,6 @@
 import { ifAllIo, IO_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
-import { checkParams, durationParam, numberOf, processParam, textOf } from './fault.ts';
+import { checkParams, durationParam, paramNumber, processParam, paramText } from './fault.ts';
 
 /** The default delay of 20 ms is twice the p99 that the etcd FAQ allows for log writes on a healthy disk. */
 const params = [
@@ -18,12 +18,12 @@ export const slowDisk: FaultKind = {
   check: (given) => checkParams('slow-disk', params, given),
   says: (given) => [
     'fault.disk-slow',
-    textOf(given, 'process'),
-    numberOf(given, 'addUs'),
+    paramText(given, 'process'),
+    paramNumber(given, 'addUs'),
     ...ifAllIo(given, 'all'),
   ],
   effects: (given) => {
-    const delay = { process: textOf(given, 'process'), addUs: numberOf(given, 'addUs') };
+    const delay = { process: paramText(given, 'process'), addUs: paramNumber(given, 'addUs') };
     return [
       { type: 'disk-slow', ...delay },
       ...ifAllIo(given, { type: 'lane-slow', lane: 'apply', ...delay }),

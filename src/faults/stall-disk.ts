@@ -1,6 +1,6 @@
 import { ifAllIo, IO_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
-import { checkParams, processParam, textOf } from './fault.ts';
+import { checkParams, processParam, paramText } from './fault.ts';
 
 const params = [processParam('process', 'whose disk'), IO_PARAM];
 
@@ -11,9 +11,9 @@ export const stallDisk: FaultKind = {
   params,
   example: { process: 'store-1' },
   check: (given) => checkParams('stall-disk', params, given),
-  says: (given) => ['fault.disk-stalled', textOf(given, 'process'), ...ifAllIo(given, 'all')],
+  says: (given) => ['fault.disk-stalled', paramText(given, 'process'), ...ifAllIo(given, 'all')],
   effects: (given) => {
-    const process = textOf(given, 'process');
+    const process = paramText(given, 'process');
     return [
       { type: 'disk-stalled', process },
       ...ifAllIo(given, { type: 'lane-stalled', process, lane: 'apply' }),

@@ -1,6 +1,6 @@
 import { regionTag } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
-import { checkParams, choiceParam, numberOf, numberParam, processParam, textOf } from './fault.ts';
+import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
 
 /** The lanes (workers) of a store that can be stalled. `scan` has several workers, which stall together. */
 const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'log-read'];
@@ -21,16 +21,16 @@ export const stallLane: FaultKind = {
   check: (given) => checkParams('stall-lane', params, given),
   says: (given) => [
     'fault.worker-stalled',
-    textOf(given, 'process'),
-    textOf(given, 'lane'),
-    numberOf(given, 'region'),
+    paramText(given, 'process'),
+    paramText(given, 'lane'),
+    paramNumber(given, 'region'),
   ],
   effects: (given) => {
-    const region = numberOf(given, 'region');
+    const region = paramNumber(given, 'region');
     const effect = {
       type: 'lane-stalled',
-      process: textOf(given, 'process'),
-      lane: textOf(given, 'lane'),
+      process: paramText(given, 'process'),
+      lane: paramText(given, 'lane'),
     } as const;
     return [region === 0 ? effect : { ...effect, tag: regionTag(region) }];
   },

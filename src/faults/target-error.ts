@@ -1,7 +1,7 @@
 import { TARGET_ERRORS, WRITE_KINDS } from '../model/target-errors.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { FaultKind, FaultParams } from './fault.ts';
-import { checkParams, choiceParam, numberOf, numberParam, processParam, textOf } from './fault.ts';
+import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
 
 const params = [
   processParam('process', 'the database, queue or bucket of a changefeed'),
@@ -28,16 +28,16 @@ export const targetError: FaultKind = {
   check: (given) => checkParams('target-error', params, given),
   says: (given) => {
     const { error, on, percent, aboveBytes } = refusalOf(given);
-    return ['fault.target-error', textOf(given, 'process'), error, on, percent, aboveBytes];
+    return ['fault.target-error', paramText(given, 'process'), error, on, percent, aboveBytes];
   },
-  effects: (given) => [{ type: 'writes-refused', process: textOf(given, 'process'), ...refusalOf(given) }],
+  effects: (given) => [{ type: 'writes-refused', process: paramText(given, 'process'), ...refusalOf(given) }],
 };
 
 function refusalOf(given: FaultParams): WriteRefusal {
   return {
-    error: textOf(given, 'error') as WriteRefusal['error'],
-    on: textOf(given, 'on') as WriteRefusal['on'],
-    percent: numberOf(given, 'percent'),
-    aboveBytes: numberOf(given, 'aboveBytes'),
+    error: paramText(given, 'error') as WriteRefusal['error'],
+    on: paramText(given, 'on') as WriteRefusal['on'],
+    percent: paramNumber(given, 'percent'),
+    aboveBytes: paramNumber(given, 'aboveBytes'),
   };
 }

@@ -1,4 +1,4 @@
-import type { DdlOp, DoneJob } from '../model/catalogue.ts';
+import type { DdlOp, CommittedDdlJob } from '../model/catalogue.ts';
 import { physicalMs } from '../model/ts.ts';
 import type { Ts } from '../model/ts.ts';
 import { ddlStatement, tableOfJob } from './ddl.ts';
@@ -54,7 +54,7 @@ const DDL_TYPES: Readonly<Record<DdlOp, string>> = {
 };
 
 /** Encodes a schema change as Canal-JSON. A renamed table appears under its new name. */
-export function canalDdl(job: DoneJob, sentMs: number, extension: boolean): string {
+export function canalDdl(job: CommittedDdlJob, sentMs: number, extension: boolean): string {
   const { schema, table } = tableOfJob(job);
   const fields = [
     `"id":0,"database":${JSON.stringify(schema)},"table":${JSON.stringify(table)}`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { initialTables, withJob } from '../model/catalogue.ts';
-import type { DoneJob } from '../model/catalogue.ts';
+import type { CommittedDdlJob } from '../model/catalogue.ts';
 import { must } from '../base/assert.ts';
 import { firstSchema, planJob } from '../model/schema.ts';
 import type { DdlRequest } from '../model/schema.ts';
@@ -8,14 +8,14 @@ import { composeTs } from '../model/ts.ts';
 import { wireTs } from '../model/wire-time.ts';
 import { canalDdl } from './canal-json.ts';
 import { ddlStatement, tableOfJob } from './ddl.ts';
-import { openDdl } from './open-protocol.ts';
+import { encodeOpenDdl } from './open-protocol.ts';
 import { schemaFile } from './storage-paths.ts';
 
 const TS = composeTs(1_234, 56);
 const FEE = { op: 'addColumn', table: 'journal', column: 'fee', default: 7 } as const;
 const ADD_FEE = 'ALTER TABLE `bank`.`journal` ADD COLUMN `fee` BIGINT DEFAULT 7';
 
-function jobOf(request: DdlRequest): DoneJob {
+function jobOf(request: DdlRequest): CommittedDdlJob {
   const initial = initialTables([{ name: 'journal' }]);
   const job = planJob(firstSchema(initial), request);
   if (!job.ok) throw new Error(job.error[0]);
@@ -59,7 +59,7 @@ test.each<[DdlRequest, string, number, string]>([
   const job = jobOf(request);
   const canal = JSON.parse(canalDdl(job, 0, false)) as { readonly sql: string };
   expect(canal).toMatchObject({ type, table });
-  expect(openDdl(job)).toEqual({
+  expect(encodeOpenDdl(job)).toEqual({
     key: `{"ts":${wireTs(TS)},"scm":"bank","tbl":"${table}","t":2}`,
     value: JSON.stringify({ q: canal.sql, t: code }),
   });

@@ -1,11 +1,11 @@
 import { must } from '../base/assert.ts';
-import { stepsOf } from '../model/catalogue.ts';
-import type { DdlJob, DdlOp, DoneJob } from '../model/catalogue.ts';
+import { singleTableJobs } from '../model/catalogue.ts';
+import type { DdlJob, DdlOp, CommittedDdlJob } from '../model/catalogue.ts';
 import { ACCOUNTS } from '../model/table-row.ts';
 import type { Table } from '../model/table-row.ts';
-import { columnsOf, describedTable } from './row-change.ts';
+import { columnsOf, tableInfoOf } from './row-change.ts';
 import type { ColumnInfo, TableInfo } from './row-change.ts';
-import { quoted } from './sql.ts';
+import { quoteIdentifier } from './sql.ts';
 
 const TEXT = 'VARCHAR(255)';
 
@@ -21,8 +21,8 @@ export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
 };
 
 /** Returns the table's definition after a DDL job; for a dropped table, its last definition. */
-export function tableOfJob({ before, after, ts }: DoneJob): TableInfo {
-  return { ...describedTable(must(after ?? before, 'table of a job')), tableVersion: ts };
+export function tableOfJob({ before, after, ts }: CommittedDdlJob): TableInfo {
+  return { ...tableInfoOf(must(after ?? before, 'table of a job')), tableVersion: ts };
 }
 
 /**
@@ -38,7 +38,7 @@ export function ddlStatement(job: DdlJob): string {
       return `ALTER TABLE ${table} ADD COLUMN ${field(must(added, 'added column'), TEXT)}`;
     }
     case 'dropColumn':
-      return `ALTER TABLE ${table} DROP COLUMN ${quoted(column)}`;
+      return `ALTER TABLE ${table} DROP COLUMN ${quoteIdentifier(column)}`;
     case 'addIndex':
       return `ALTER TABLE ${table} ADD ${index(column)}`;
     case 'createTable':
@@ -46,7 +46,7 @@ export function ddlStatement(job: DdlJob): string {
     case 'truncateTable':
       return `TRUNCATE TABLE ${table}`;
     case 'renameTable':
-      return `RENAME TABLE ${stepsOf(job).map(renaming).join(', ')}`;
+      return `RENAME TABLE ${singleTableJobs(job).map(renaming).join(', ')}`;
     case 'dropTable':
       return `DROP TABLE ${table}`;
   }
@@ -60,7 +60,7 @@ export function ddlStatement(job: DdlJob): string {
 export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText = false): readonly string[] {
   const schemas = new Set([ACCOUNTS, ...tables].map(({ name }) => name.split('.')[0] ?? ''));
   return [
-    ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoted(schema)}`),
+    ...[...schemas].map((schema) => `CREATE DATABASE IF NOT EXISTS ${quoteIdentifier(schema)}`),
     ...tables.flatMap((table) => [
       `CREATE TABLE IF NOT EXISTS ${definition(table, longText ? 'LONGTEXT' : TEXT)}`,
       ...(table.indexes ?? []).map((column) => `ALTER TABLE ${nameOf(table)} ADD ${index(column)}`),
@@ -74,20 +74,20 @@ function renaming({ before, after }: DdlJob): string {
 
 function definition(table: Table, text: string): string {
   const columns = columnsOf(table);
-  const key = columns.filter((column) => column.key).map((column) => quoted(column.name));
+  const key = columns.filter((column) => column.key).map((column) => quoteIdentifier(column.name));
   return `${nameOf(table)} (${columns.map((column) => field(column, text)).join(',')},PRIMARY KEY(${key.join(', ')}))`;
 }
 
 function field(column: ColumnInfo, text: string): string {
   const type = column.type === 'int' ? 'BIGINT' : text;
   const standard = column.default === undefined ? '' : ` DEFAULT ${column.default}`;
-  return `${quoted(column.name)} ${type}${column.key ? ' NOT NULL' : standard}`;
+  return `${quoteIdentifier(column.name)} ${type}${column.key ? ' NOT NULL' : standard}`;
 }
 
 function index(column: string): string {
-  return `INDEX ${quoted(`by_${column}`)}(${quoted(column)})`;
+  return `INDEX ${quoteIdentifier(`by_${column}`)}(${quoteIdentifier(column)})`;
 }
 
 function nameOf({ name }: Table): string {
-  return quoted(...name.split('.'));
+  return quoteIdentifier(...name.split('.'));
 }

@@ -5,7 +5,13 @@ import { composeTs } from '../model/ts.ts';
 import { base64 } from './base64.ts';
 import { canalJson, canalWatermark } from './canal-json.ts';
 import { csvLine } from './csv.ts';
-import { openBatches, openMessage, openRaw, openRow, openWatermark } from './open-protocol.ts';
+import {
+  batchOpenEvents,
+  encodeOpenMessage,
+  encodeOpenRaw,
+  encodeOpenRow,
+  encodeOpenWatermark,
+} from './open-protocol.ts';
 import { crc32, murmur3, partitionOf, rawPartitionOf } from './partition.ts';
 import { rowChangeOf } from './row-change.ts';
 import type { RowChange } from './row-change.ts';
@@ -14,7 +20,7 @@ import {
   dataFile,
   dataFolder,
   metadataText,
-  numberOfFile,
+  dataFileNumber,
   schemaChecksum,
   schemaFile,
 } from './storage-paths.ts';
@@ -84,10 +90,10 @@ test('Canal-JSON has the fields of the documentation, all values as text', () =>
 
 test('Open Protocol frames several events, and raw keys as TiKV-CDC does', () => {
   const raw = { key: 'k7', value: 'v', ts: TS, expireS: 9 };
-  const { key, value } = openMessage([
-    openRow(change(after, before)),
-    openRow(change(null, before)),
-    openRaw(raw),
+  const { key, value } = encodeOpenMessage([
+    encodeOpenRow(change(after, before)),
+    encodeOpenRow(change(null, before)),
+    encodeOpenRaw(raw),
   ]);
   expect(key.slice(0, 8)).toBe('\0\0\0\0\0\0\0\x01');
   const ts = Number(wireTs(TS));
@@ -102,13 +108,13 @@ test('Open Protocol frames several events, and raw keys as TiKV-CDC does', () =>
     { op: 1, v: Buffer.from('v').toString('base64'), ex: Date.UTC(2026, 0, 1) / 1_000 + 9 },
   ]);
   expect(value).toMatch(/"u":\{"balance":.*?"id":.*?"note":/);
-  expect(framesOf(openWatermark(TS).key.slice(8))).toEqual([{ ts, t: 3 }]);
+  expect(framesOf(encodeOpenWatermark(TS).key.slice(8))).toEqual([{ ts, t: 3 }]);
 });
 
 test('a message of Open Protocol takes as many events as fit', () => {
   const event = { key: 'k'.repeat(40), value: 'v'.repeat(44) };
   const sizes = (eventsMax: number, bytesMax: number) =>
-    openBatches(
+    batchOpenEvents(
       Array.from({ length: 5 }, () => event),
       eventsMax,
       bytesMax,
@@ -144,8 +150,8 @@ test('files lie where consumers look for them', () => {
   const row = change(after, before);
   expect(dataFolder(row, 'b/p', 0)).toMatch(/^b\/p\/bank\/accounts\/\d{18}\/2026-01-01$/);
   expect(dataFile(7, 'csv')).toBe('CDC00000000000000000007.csv');
-  expect(numberOfFile('CDC00000000000000000007.csv')).toBe(7);
-  expect(numberOfFile('metadata')).toBe(0);
+  expect(dataFileNumber('CDC00000000000000000007.csv')).toBe(7);
+  expect(dataFileNumber('metadata')).toBe(0);
   expect(metadataText(TS)).toBe(`{"checkpoint-ts":${wireTs(TS)}}`);
   const schema = schemaFile(row, 'b/p');
   expect(schema.path).toMatch(/^b\/p\/bank\/accounts\/meta\/schema_\d{18}_1230291941\.json$/);

@@ -1,6 +1,6 @@
-import type { DoneJob } from '../model/catalogue.ts';
+import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
-import { writtenOut } from '../model/value.ts';
+import { expandPadding } from '../model/value.ts';
 import { base64, utf8 } from './base64.ts';
 import { ACTION_TYPES, ddlStatement, tableOfJob } from './ddl.ts';
 import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
@@ -39,7 +39,7 @@ const RAW_PUT = 1;
 const RAW_DELETE = 2;
 const U64_BYTES = 8;
 
-export function openRow(change: RowChange): OpenEvent {
+export function encodeOpenRow(change: RowChange): OpenEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
   // Sort the columns by name, because Go's JSON encoder sorts a map's keys.
   const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
@@ -56,7 +56,7 @@ export function openRow(change: RowChange): OpenEvent {
   };
 }
 
-export function openDdl(job: DoneJob): OpenEvent {
+export function encodeOpenDdl(job: CommittedDdlJob): OpenEvent {
   const { schema, table } = tableOfJob(job);
   return {
     key: `{"ts":${wireTs(job.ts)},"scm":${JSON.stringify(schema)},"tbl":${JSON.stringify(table)},"t":${DDL}}`,
@@ -70,9 +70,9 @@ export function apiV2Key(key: string): string {
 }
 
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
-export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
+export function encodeOpenRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
   const ex = expireS === undefined ? '' : `,"ex":${wireMs(expireS * 1_000) / 1_000}`;
-  const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(writtenOut(value)))}"`;
+  const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(expandPadding(value)))}"`;
   return {
     key: `{"ts":${wireTs(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
     value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
@@ -86,7 +86,7 @@ export const RECORD_OVERHEAD = 36;
  * Divides events among messages. A new message begins when the last one is full or the next event would not fit, so only a single
  * event can be too large (tiflow: pkg/sink/codec/open/open_protocol_encoder.go).
  */
-export function openBatches<Event extends OpenEvent>(
+export function batchOpenEvents<Event extends OpenEvent>(
   events: readonly Event[],
   eventsMax: number,
   bytesMax: number,
@@ -106,7 +106,7 @@ export function openBatches<Event extends OpenEvent>(
   return batches;
 }
 
-export function openMessage(events: readonly OpenEvent[]): OpenMessage {
+export function encodeOpenMessage(events: readonly OpenEvent[]): OpenMessage {
   return {
     key: u64(1) + events.map(({ key }) => u64(key.length) + key).join(''),
     value: events.map(({ value }) => u64(value.length) + value).join(''),
@@ -114,8 +114,8 @@ export function openMessage(events: readonly OpenEvent[]): OpenMessage {
 }
 
 /** Encodes a watermark, which says that everything up to `ts` has been sent at least once. */
-export function openWatermark(ts: Ts): OpenMessage {
-  return openMessage([{ key: `{"ts":${wireTs(ts)},"t":${RESOLVED}}`, value: '' }]);
+export function encodeOpenWatermark(ts: Ts): OpenMessage {
+  return encodeOpenMessage([{ key: `{"ts":${wireTs(ts)},"t":${RESOLVED}}`, value: '' }]);
 }
 
 function cell(column: ColumnInfo, value: string | null | undefined): string {

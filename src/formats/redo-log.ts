@@ -1,4 +1,4 @@
-import type { DoneJob } from '../model/catalogue.ts';
+import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Table } from '../model/table-row.ts';
 import type { CaptureId, ChangefeedId } from '../model/ids.ts';
 import type { Ts } from '../model/ts.ts';
@@ -82,12 +82,12 @@ export function readRows(text: string): readonly RedoRow[] {
     .map((line) => JSON.parse(line) as RedoRow);
 }
 
-export function jobText(job: DoneJob): string {
+export function ddlJobText(job: CommittedDdlJob): string {
   return `${JSON.stringify(job)}\n`;
 }
 
-export function readJob(text: string): DoneJob {
-  return JSON.parse(text) as DoneJob;
+export function readDdlJob(text: string): CommittedDdlJob {
+  return JSON.parse(text) as CommittedDdlJob;
 }
 
 export function metaText({ checkpointTs, resolvedTs }: RedoMeta): string {

@@ -1,10 +1,10 @@
-import { endOfTable, tableAt } from '../model/catalogue.ts';
+import { jobThatEndedTable, tableAt } from '../model/catalogue.ts';
 import type { Catalogue } from '../model/catalogue.ts';
 import { parseRecordKey, tableOfKey } from '../model/record-key.ts';
 import type { Cell, Column, Table } from '../model/table-row.ts';
 import { decodeRow, isRow } from '../model/table-row.ts';
 import type { Ts } from '../model/ts.ts';
-import { writtenOut } from '../model/value.ts';
+import { expandPadding } from '../model/value.ts';
 
 /** A table's name and columns, as the sink formats need them. */
 export interface TableInfo {
@@ -52,12 +52,16 @@ const FIRST_VERSION = 1 as Ts;
 const HANDLE: ColumnInfo = { name: 'id', type: 'int', key: true };
 
 /** Attaches to a row the definition that its table had just before the commit. Returns null for a late row whose table was gone by then. */
-export function mounted<Row extends ChangedRow>(row: Row, catalogue: Catalogue, ts = row.ts - 1): Row | null {
+export function withTableDefinition<Row extends ChangedRow>(
+  row: Row,
+  catalogue: Catalogue,
+  ts = row.ts - 1,
+): Row | null {
   const id = tableOfKey(row.key);
   if (id === 0) return row;
   const table = tableAt(catalogue, id, ts);
   if (table !== null) return { ...row, table };
-  return endOfTable(catalogue, id) === undefined ? row : null;
+  return jobThatEndedTable(catalogue, id) === undefined ? row : null;
 }
 
 /** Decodes a key-value change into a row change. Returns null if it is not a table's row. */
@@ -72,14 +76,14 @@ export function rowChangeOf({ key, value, oldValue = null, ts, table }: ChangedR
   const written = before === null ? 'INSERT' : 'UPDATE';
   return {
     type: after === null ? 'DELETE' : written,
-    ...describedTable(table),
+    ...tableInfoOf(table),
     data,
     old: after === null ? null : before,
     commitTs: ts,
   };
 }
 
-export function describedTable(definition: Table): TableInfo {
+export function tableInfoOf(definition: Table): TableInfo {
   const [schema = '', table = ''] = definition.name.split('.');
   const { id: tableId, changedTs: tableVersion = FIRST_VERSION } = definition;
   return { schema, table, tableId, tableVersion, columns: columnsOf(definition) };
@@ -90,5 +94,5 @@ export function columnsOf(table: Table): readonly ColumnInfo[] {
 }
 
 function textsOf(handle: number, cells: readonly Cell[]): readonly (string | null)[] {
-  return [String(handle), ...cells.map((cell) => (cell === null ? null : writtenOut(String(cell))))];
+  return [String(handle), ...cells.map((cell) => (cell === null ? null : expandPadding(String(cell))))];
 }

@@ -66,7 +66,7 @@ function divided(change: RowChange, apart: boolean): readonly RowChange[] {
 }
 
 /** Returns one row change as a single statement that is safe to execute twice. */
-export function repeatableStatement(row: RowChange): string {
+export function idempotentStatement(row: RowChange): string {
   return single(row, false).text;
 }
 
@@ -75,7 +75,9 @@ function single(row: RowChange, insert: boolean): SqlStatement {
     case 'INSERT':
       return inserted([row], insert);
     case 'UPDATE': {
-      const set = row.columns.map((column, i) => `${quoted(column.name)} = ${literal(column, row.data[i])}`);
+      const set = row.columns.map(
+        (column, i) => `${quoteIdentifier(column.name)} = ${literal(column, row.data[i])}`,
+      );
       return {
         ...effect('update', [row]),
         text: `UPDATE ${tableOf(row)} SET ${set.join(', ')} WHERE ${whereOf(row)} LIMIT 1`,
@@ -107,7 +109,7 @@ function updated(rows: readonly RowChange[], options: Options): readonly SqlStat
   if (options.tidb && bytes < options.multiUpdateBytesMax * rows.length) {
     const set = (rows[0]?.columns ?? []).map((column, i) => {
       const cases = rows.map((row) => ` WHEN ${whereOf(row)} THEN ${literal(column, row.data[i])}`);
-      return `${quoted(column.name)}=CASE${cases.join('')} END`;
+      return `${quoteIdentifier(column.name)}=CASE${cases.join('')} END`;
     });
     const where = rows.map((row) => whereOf(row)).join(') OR (');
     return [
@@ -121,7 +123,7 @@ function updated(rows: readonly RowChange[], options: Options): readonly SqlStat
 }
 
 function inserted(rows: readonly RowChange[], insert: boolean): SqlStatement {
-  const names = (rows[0]?.columns ?? []).map(({ name }) => quoted(name));
+  const names = (rows[0]?.columns ?? []).map(({ name }) => quoteIdentifier(name));
   const values = rows.map(
     ({ columns, data }) => `(${columns.map((column, i) => literal(column, data[i])).join(',')})`,
   );
@@ -152,15 +154,17 @@ function pieces<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
 
 function whereOf({ columns, data }: RowChange): string {
   return columns
-    .flatMap((column, i) => (column.key ? [`${quoted(column.name)} = ${literal(column, data[i])}`] : []))
+    .flatMap((column, i) =>
+      column.key ? [`${quoteIdentifier(column.name)} = ${literal(column, data[i])}`] : [],
+    )
     .join(' AND ');
 }
 
 function tableOf(row: RowChange | undefined): string {
-  return quoted(row?.schema ?? '', row?.table ?? '');
+  return quoteIdentifier(row?.schema ?? '', row?.table ?? '');
 }
 
-export function quoted(...names: readonly string[]): string {
+export function quoteIdentifier(...names: readonly string[]): string {
   return names.map((name) => `\`${name.replaceAll('`', '``')}\``).join('.');
 }
 

@@ -1,4 +1,4 @@
-import type { DoneJob } from '../model/catalogue.ts';
+import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
 import { ACTION_TYPES, ddlStatement } from './ddl.ts';
 import { crc32 } from './partition.ts';
@@ -23,7 +23,7 @@ export function dataFile(number: number, extension: string): string {
 }
 
 /** The number in a name that {@link dataFile} made; 0 for anything else. */
-export function numberOfFile(name: string): number {
+export function dataFileNumber(name: string): number {
   return Number(/^CDC(\d{6,})\./.exec(name)?.[1] ?? 0);
 }
 
@@ -44,7 +44,7 @@ export function metadataText(checkpoint: Ts): string {
 export function schemaFile(
   info: TableInfo,
   root: string,
-  job?: DoneJob,
+  job?: CommittedDdlJob,
 ): { readonly path: string; readonly body: string } {
   const { schema, table, columns } = info;
   const version = wireTs(info.tableVersion);

@@ -2,7 +2,7 @@ import type { Refusal } from '../engine/api.ts';
 import { findFault } from '../faults/index.ts';
 import { formatMoment } from '../model/time.ts';
 import { english } from '../model/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import { formatAction, formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { withTimers } from '../scenario/document/with-timers.ts';
@@ -17,7 +17,7 @@ export function checkFaults(scenario: ScenarioDoc): string | null {
     if (command.do !== 'fault') continue;
     const kind = findFault(command.fault);
     const checked = kind.ok ? kind.value.check(command.with) : kind;
-    if (!checked.ok) return `commands[${i}]: ${put(checked.error, english)}`;
+    if (!checked.ok) return `commands[${i}]: ${formatStatement(checked.error, english)}`;
   }
   return null;
 }
@@ -26,7 +26,7 @@ export function checkFaults(scenario: ScenarioDoc): string | null {
  * Returns the texts of the commands that the user added to a library story's own script, on either timers. If one of these is refused, the
  * input was bad, whereas a story's own command may be refused under another seed.
  */
-export function askedFor(scenario: ScenarioDoc): ReadonlySet<string> {
+export function userCommandTexts(scenario: ScenarioDoc): ReadonlySet<string> {
   const story = libraryDoc(scenario.id);
   const script = story === null ? [] : [...story.commands, ...withTimers(story, 'real').commands];
   const own = new Set(script.map(timedText));
@@ -38,5 +38,5 @@ function timedText(command: ScenarioCommand): string {
 }
 
 export function refusalLine({ at, action, reason }: Refusal): string {
-  return `impossible at ${formatMoment(at)}: ${formatAction(action)}: ${put(reason, english)}`;
+  return `impossible at ${formatMoment(at)}: ${formatAction(action)}: ${formatStatement(reason, english)}`;
 }

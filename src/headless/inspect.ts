@@ -4,28 +4,28 @@ import type { ImportedCluster } from '../dump/cluster.ts';
 import { importCluster } from '../dump/cluster.ts';
 import { planFacts } from '../dump/plan/facts.ts';
 import { type Plan, planOf } from '../dump/plan/index.ts';
-import { type Published, published } from '../dump/plan/published.ts';
+import { type PlanReport, planReportOf } from '../dump/plan/published.ts';
 import { SYMPTOMS } from '../dump/questions/fact.ts';
 import type { Findings } from '../dump/questions/index.ts';
-import { findingsOf, troubleOf } from '../dump/questions/index.ts';
+import { findingsOf, troubleFindingsOf } from '../dump/questions/index.ts';
 import type { Reading } from '../dump/read/reading.ts';
 import type { Sentence } from '../dump/words/index.ts';
 import { english } from '../dump/words/index.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 
 /** What `inspect --json` prints. */
 export type InspectReport = ReturnType<typeof worded> & {
   /** The metrics of the planned change, if `--plan` was given. A metric that the pasted texts do not determine is null. */
-  readonly plan?: Published;
+  readonly plan?: PlanReport;
 };
 
-export const inWords = (sentence: Sentence): string => put(sentence, english);
+export const sentenceInEnglish = (sentence: Sentence): string => formatStatement(sentence, english);
 
 /**
  * Imports a cluster with its zones taken from the store label `label`. Fails if no store has that label; `option` names the argument in the
  * error.
  */
-export function importByLabel(
+export function importByZoneLabel(
   readings: readonly Reading[],
   label: string | null,
   option: string,
@@ -41,12 +41,14 @@ export function importByLabel(
  * Parses a plan for an imported cluster; `option` names the argument in errors. If the plan lacks data, the error adds the first parse
  * problem of the pasted texts, which is the likely cause.
  */
-export function planBy(imported: ImportedCluster, text: string, option: string): Result<Plan> {
+export function parsePlanOption(imported: ImportedCluster, text: string, option: string): Result<Plan> {
   const plan = planOf(imported, text);
   if (plan.ok) return plan;
   const [problem] =
     plan.error[0] === 'plan.needs-all' ? imported.readings.flatMap(({ problems }) => problems) : [];
-  return fail(`${option}: ${inWords(plan.error)}${problem === undefined ? '' : ` ${inWords(problem)}`}`);
+  return fail(
+    `${option}: ${sentenceInEnglish(plan.error)}${problem === undefined ? '' : ` ${sentenceInEnglish(problem)}`}`,
+  );
 }
 
 /**
@@ -62,23 +64,23 @@ export function inspectReport(
     const report = worded(findingsOf(imported, usdPerGb));
     return report.sections.length === 0 ? fail(report.problems.join(' ')) : ok(report);
   }
-  const today = troubleOf(imported);
+  const today = troubleFindingsOf(imported);
   const own = { topic: 'plan', facts: planFacts(plan, usdPerGb, today) } as const;
   const sections = [own, ...today.sections];
-  return ok({ ...worded({ ...today, sections }), plan: published(plan, usdPerGb) });
+  return ok({ ...worded({ ...today, sections }), plan: planReportOf(plan, usdPerGb) });
 }
 
 function worded({ summary, problems, sections }: Findings) {
   return {
-    summary: summary.map(inWords).join(', '),
-    problems: problems.map(inWords),
+    summary: summary.map(sentenceInEnglish).join(', '),
+    problems: problems.map(sentenceInEnglish),
     sections: sections.map(({ topic, facts }) => ({
       topic,
-      title: inWords([`topic.${topic}`]),
+      title: sentenceInEnglish([`topic.${topic}`]),
       facts: facts.map(({ more, symptom, ...rest }) => ({
         ...rest,
-        words: inWords(rest.says),
-        more: more.map(inWords),
+        words: sentenceInEnglish(rest.says),
+        more: more.map(sentenceInEnglish),
         stories: symptom === undefined ? [] : SYMPTOMS[symptom],
       })),
     })),

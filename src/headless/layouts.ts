@@ -1,14 +1,14 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { LayoutLoad, LayoutRun, Range, Remedy } from '../model/layouts.ts';
+import type { LayoutLoad, LayoutRun, SeedMinMax, Remedy } from '../model/layouts.ts';
 import type { Outcome } from '../model/outcome.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { atRestOf, cellOf, rangeOf } from '../scenario/layouts/cells.ts';
-import type { AtRest, Cell, KnownRuns } from '../scenario/layouts/cells.ts';
+import { healthyMetricsOf, cellOf, minMaxOf } from '../scenario/layouts/cells.ts';
+import type { HealthyMetrics, FailureCell, FinishedLayoutRuns } from '../scenario/layouts/cells.ts';
 import { failuresOf } from '../scenario/layouts/failures.ts';
 import { copiesOf, regionCount } from '../scenario/layouts/layout.ts';
-import { cellScenario, runsOf, WATCH_FROM } from '../scenario/layouts/runs.ts';
-import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
+import { cellScenario, layoutRunIds, WATCH_FROM } from '../scenario/layouts/runs.ts';
+import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
@@ -39,7 +39,7 @@ export interface LayoutReport {
   readonly dropped: readonly string[];
   readonly copies: number;
   readonly regions: number;
-  readonly atRest: AtRest;
+  readonly atRest: HealthyMetrics;
   readonly failures: readonly FailureReport[];
 }
 
@@ -51,13 +51,13 @@ export interface FailureReport {
   /** What an operator must do to restore writes; null if no operator is needed. */
   readonly remedy: Remedy | null;
   /** The operator's commands that were played, or null if there were none. `writesAfterMs` is null if writes did not resume on some seed. */
-  readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: Range | null } | null;
-  readonly withoutServiceMs: Range | null;
-  readonly stoppedRegions: Range;
-  readonly lostWrites: Range | null;
-  readonly writeMsAfter: Range | null;
+  readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: SeedMinMax | null } | null;
+  readonly withoutServiceMs: SeedMinMax | null;
+  readonly stoppedRegions: SeedMinMax;
+  readonly lostWrites: SeedMinMax | null;
+  readonly writeMsAfter: SeedMinMax | null;
   /** The slowest Region's median write latency at the end of the run, as a range over the seeds. */
-  readonly slowestMsAfter: Range | null;
+  readonly slowestMsAfter: SeedMinMax | null;
   readonly runs: readonly {
     readonly seed: number;
     readonly link: string;
@@ -70,7 +70,7 @@ export interface FailureReport {
 export const LAYOUT_SEEDS_MAX = 200;
 
 /** Returns a one-line error if `only` names a failure that none of the layouts has; otherwise null. */
-export function whyNoFailures({ layouts, only }: LayoutsPlan): string | null {
+export function unknownFailureError({ layouts, only }: LayoutsPlan): string | null {
   const ids = [...new Set(layouts.flatMap(failuresOf).map(({ id }) => id))];
   const unknown = only?.find((id) => !ids.includes(id));
   if (unknown === undefined) return null;
@@ -79,7 +79,7 @@ export function whyNoFailures({ layouts, only }: LayoutsPlan): string | null {
 
 export function jobsOf({ layouts, load, seeds, only }: LayoutsPlan): LayoutJob[] {
   return layouts.flatMap((layout) =>
-    seeds.flatMap((seed) => runsOf(layout, only).map((run) => ({ layout, load, seed, run }))),
+    seeds.flatMap((seed) => layoutRunIds(layout, only).map((run) => ({ layout, load, seed, run }))),
   );
 }
 
@@ -90,20 +90,20 @@ export class LayoutResults {
   constructor(private readonly plan: LayoutsPlan) {}
 
   /** Records one job's answer. Fails with one line if the layout cannot be run. */
-  add({ layout, run }: LayoutJob, answer: LayoutAnswer): Result<null> {
+  add({ layout, run }: LayoutJob, answer: LayoutJobResult): Result<null> {
     if (!answer.ok) return fail(`${layout.id} cannot be run: ${answer.error}`);
     const own = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();
     this.played.set(layout, own.set(run, [...(own.get(run) ?? []), answer.value]));
     return ok(null);
   }
 
-  runsOf(layout: ScenarioDoc): KnownRuns {
+  runsOf(layout: ScenarioDoc): FinishedLayoutRuns {
     return Object.fromEntries(
       [...(this.played.get(layout) ?? [])].map(([id, all]) => [id, all.map(({ run }) => run)]),
     );
   }
 
-  cellsOf(layout: ScenarioDoc): Cell[] {
+  cellsOf(layout: ScenarioDoc): FailureCell[] {
     const known = this.runsOf(layout);
     return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
   }
@@ -117,7 +117,7 @@ export class LayoutResults {
         dropped: this.plan.dropped[i] ?? [],
         copies: copiesOf(layout),
         regions: regionCount(layout),
-        atRest: atRestOf(layout, this.runsOf(layout)),
+        atRest: healthyMetricsOf(layout, this.runsOf(layout)),
         failures: await Promise.all(
           this.cellsOf(layout).map((cell) => this.failureReport(layout, cell, base)),
         ),
@@ -128,7 +128,7 @@ export class LayoutResults {
     return { v: 1, load, seeds, ok: layouts.every(held), layouts };
   }
 
-  private async failureReport(layout: ScenarioDoc, cell: Cell, base: string): Promise<FailureReport> {
+  private async failureReport(layout: ScenarioDoc, cell: FailureCell, base: string): Promise<FailureReport> {
     const { failure, remedy, withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter } = cell;
     const { load, seeds } = this.plan;
     const steps = cell.runs.flatMap(({ step }) => step ?? []);
@@ -153,7 +153,7 @@ export class LayoutResults {
       step:
         steps[0] === undefined
           ? null
-          : { commands: steps[0].commands, writesAfterMs: rangeOf(steps.map((step) => step.writesAfterMs)) },
+          : { commands: steps[0].commands, writesAfterMs: minMaxOf(steps.map((step) => step.writesAfterMs)) },
       ...{ withoutServiceMs, lostWrites, writeMsAfter, slowestMsAfter, runs: await Promise.all(runs) },
     };
   }

@@ -17,10 +17,10 @@ export interface Shard {
   readonly of: number;
 }
 
-export const WHOLE: Shard = { index: 0, of: 1 };
+export const ALL_SEEDS_SHARD: Shard = { index: 0, of: 1 };
 
 /** The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their seeds. */
-export interface Coverage extends Seeds {
+export interface SweepCoverage extends Seeds {
   readonly shard: Shard;
   /** True if no seed of the range belongs to the shard. */
   readonly empty: boolean;
@@ -51,7 +51,7 @@ export type Seeded<T> = T & { readonly seed: number };
 type Counts = Readonly<Record<string, number>>;
 
 /** The combined results of some seeds of a sweep. */
-export interface Findings {
+export interface SweepFindings {
   readonly seeds: number;
   readonly events: number;
   readonly failures: readonly FailedSeed[];
@@ -67,7 +67,7 @@ export interface Findings {
 }
 
 /** What `sweep --json` prints. */
-export interface SweepReport extends Findings {
+export interface SweepReport extends SweepFindings {
   readonly scenario: string;
   /** The timers that the runs used. Absent in a report that is merged from shards of an earlier version. */
   readonly timers?: TimersReport | undefined;
@@ -77,7 +77,7 @@ export interface SweepReport extends Findings {
   readonly ok: boolean;
   /** The number of seeds that have no entry in `notJudged`. */
   readonly judged: number;
-  readonly coverage: Coverage;
+  readonly coverage: SweepCoverage;
 }
 
 /**
@@ -105,13 +105,13 @@ export function seedCount({ from, to }: Seeds, shard: Shard): number {
 }
 
 /** Adds up the results of seeds, or of whole shards, into a sweep report. The report does not depend on their order. */
-export class Totals {
+export class SweepTotals {
   seeds = 0;
   readonly failures: FailedSeed[] = [];
   private events = 0;
   private readonly damage: Seeded<DamageReport>[] = [];
   private readonly notJudged: Seeded<NotJudgedReport>[] = [];
-  private readonly refused: Findings['refused'][number][] = [];
+  private readonly refused: SweepFindings['refused'][number][] = [];
   private readonly counts = {
     deeds: new Map<string, number>(),
     agents: new Map<string, number>(),
@@ -119,7 +119,7 @@ export class Totals {
     results: new Map<string, number>(),
   };
 
-  add(more: Findings): void {
+  add(more: SweepFindings): void {
     this.seeds += more.seeds;
     this.events += more.events;
     for (const each of more.failures) this.failures.push(each);
@@ -139,7 +139,7 @@ export class Totals {
     nemesis,
     mix,
     coverage,
-  }: Omit<SweepReport, keyof Findings | 'ok' | 'judged'>): SweepReport {
+  }: Omit<SweepReport, keyof SweepFindings | 'ok' | 'judged'>): SweepReport {
     const { deeds: actions, agents, paths, results } = this.counts;
     return {
       ...{ scenario, timers, seeds: this.seeds, events: this.events, nemesis, mix },

@@ -9,11 +9,18 @@ import { formatTimed } from '../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { timersReport } from '../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
-import type { Coverage, FailedSeed, Findings, Seeds, SweepReport, Totals } from './sweep-report.ts';
+import type {
+  SweepCoverage,
+  FailedSeed,
+  SweepFindings,
+  Seeds,
+  SweepReport,
+  SweepTotals,
+} from './sweep-report.ts';
 import { firstSeed, seedCount } from './sweep-report.ts';
 
 /** A request for a sweep: the scenario, seeds and options. */
-export interface Sweep extends Seeds, Pick<Coverage, 'shard' | 'options'> {
+export interface Sweep extends Seeds, Pick<SweepCoverage, 'shard' | 'options'> {
   readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix: boolean;
@@ -39,7 +46,7 @@ export function* tasksOf({ scenario, from, to, shard, nemesis, mix, options }: S
 }
 
 /** Runs one seed, and shrinks its failure if asked to. The `Result` fails only if the cluster cannot be built. */
-export function doSweep(task: SweepTask): Result<Trial> {
+export function runSweepTask(task: SweepTask): Result<Trial> {
   const trial = runTrial(task.scenario, task);
   if (!trial.ok || !task.shrink) return trial;
   const { failure, scenario } = trial.value;
@@ -50,7 +57,7 @@ export function doSweep(task: SweepTask): Result<Trial> {
   return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, print });
 }
 
-export async function findingsOf(trial: Trial, base: string): Promise<Findings> {
+export async function findingsOf(trial: Trial, base: string): Promise<SweepFindings> {
   const { seed, events, actions, agents, paths } = trial;
   return {
     ...{ seeds: 1, events, deeds: actions, agents, paths },
@@ -78,7 +85,7 @@ async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
 }
 
 /** Builds a sweep's report. `totals` holds all its seeds, or the first ones if the sweep is incomplete. */
-export function sweepReport(sweep: Sweep, totals: Totals, version: string): SweepReport {
+export function sweepReport(sweep: Sweep, totals: SweepTotals, version: string): SweepReport {
   const { scenario, from, to, shard, nemesis, mix, options } = sweep;
   const count = seedCount(sweep, shard);
   const complete = totals.seeds === count;

@@ -1,10 +1,10 @@
 import { fail, type Result } from '../base/result.ts';
 import { english } from '../model/words/index.ts';
 import { pointWords } from '../model/words/point.ts';
-import { put } from '../model/words/statement.ts';
+import { formatStatement } from '../model/words/statement.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { planVary, type VaryPlan } from '../scenario/trade-off/plan.ts';
-import { varyReport, type PointAnswers, type VaryReport } from '../scenario/trade-off/report.ts';
+import { varyReport, type PlanResults, type VaryReport } from '../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../scenario/trade-off/request.ts';
 import { checkFaults } from './commands.ts';
 import { baseOf } from './link-base.ts';
@@ -13,7 +13,7 @@ import { baseOf } from './link-base.ts';
  * Plans a trade-off and validates the fault parameters of each run, which may have been varied. `planVary` cannot, as it does not know the
  * fault kinds.
  */
-export function checkedPlan(
+export function checkedVaryPlan(
   scenario: ScenarioDoc,
   clicks: readonly number[],
   request: VaryRequest,
@@ -30,10 +30,10 @@ export function checkedPlan(
 
 export function englishReport(
   plan: VaryPlan,
-  answers: PointAnswers,
+  answers: PlanResults,
   base: string | null,
 ): Promise<VaryReport> {
   return varyReport(plan, answers, baseOf(base), (why) =>
-    'is' in why ? pointWords[why.is](why.about) : put(why, english),
+    'is' in why ? pointWords[why.is](why.about) : formatStatement(why, english),
   );
 }

@@ -12,12 +12,12 @@ import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
-import { type Plot, PLOTS, plotsFor } from './draw/plots.ts';
-import { kindOf } from './job.ts';
+import { type ScenarioPlot, PLOTS, plotsFor } from './draw/plots.ts';
+import { commandKindOf } from './job.ts';
 import { canApply } from './features.ts';
 
 /** A source of a hunt's trials. `share` is its part of the budget, relative to the other sources. */
-export type Base = { readonly share: number } & (
+export type TrialSource = { readonly share: number } & (
   | {
       /**
        * How the scenario is used. `script`: its commands and load are varied. `nemesis`: the same, with the nemesis adding faults.
@@ -29,7 +29,7 @@ export type Base = { readonly share: number } & (
   /** Trials on the clusters of these stories, each under a light load and with one incident. */
   | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
   /** Trials on random scenarios, drawn for each of these plots in turn. */
-  | { readonly use: 'drawn'; readonly plots: readonly Plot[] }
+  | { readonly use: 'drawn'; readonly plots: readonly ScenarioPlot[] }
   /** Trials on small clusters in which operations on Regions overlap with faults. */
   | { readonly use: 'races' }
   /** Trials that continue earlier ones of one kind, from a coverage point that few trials have reached. */
@@ -63,7 +63,7 @@ const ADDED_MAX = 2;
  * plus random scenarios. Stories of other rules that the same checks guard get a larger share. A rule's own story is never included, nor is
  * one with a copy of its script: that would be a replay, not a search. With no rule off, there are only random scenarios and races.
  */
-export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
+export function trialSourcesFor(rules: readonly RuleSpec[]): readonly TrialSource[] {
   if (rules.length === 0)
     return [
       ...withLeads({ use: 'drawn', plots: PLOTS, share: 100 - RACES_PERCENT }),
@@ -85,7 +85,11 @@ export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
     .sort((a, b) => b.share - a.share);
   const shares = scripted.reduce((sum, { share }) => sum + share, 0);
   const stories = (use: 'script' | 'nemesis') =>
-    scripted.map(({ scenario, share }): Base => ({ scenario, use, share: (PERCENT[use] * share) / shares }));
+    scripted.map(({ scenario, share }): TrialSource => ({
+      scenario,
+      use,
+      share: (PERCENT[use] * share) / shares,
+    }));
   const scenarios = scripted.flatMap(({ scenario, share }) => Array<ScenarioDoc>(share).fill(scenario));
   return [
     ...stories('script'),
@@ -95,7 +99,7 @@ export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
   ];
 }
 
-function withLeads(base: Base & { readonly use: 'drawn' | 'races' }): readonly Base[] {
+function withLeads(base: TrialSource & { readonly use: 'drawn' | 'races' }): readonly TrialSource[] {
   return [
     { ...base, share: (base.share * (100 - LEADS_PERCENT)) / 100 },
     { use: 'leads', of: base.use, share: (base.share * LEADS_PERCENT) / 100 },
@@ -127,15 +131,15 @@ function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
 function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
     return commands.length > 0 && firstDifference(scenario.commands, commands) === Infinity;
-  const kinds = commands.map(kindOf);
+  const kinds = commands.map(commandKindOf);
   const matched = scenario.commands.reduce(
-    (count, command) => count + Number(kindOf(command) === kinds[count]),
+    (count, command) => count + Number(commandKindOf(command) === kinds[count]),
     0,
   );
   return matched === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
 }
 
-/** The story that is known to fail without a hunt's one rule, and that {@link basesFor} leaves out; null if there is none. */
+/** The story that is known to fail without a hunt's one rule, and that {@link trialSourcesFor} leaves out; null if there is none. */
 export function storyLeftOut({
   off,
   scenario,

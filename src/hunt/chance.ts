@@ -7,12 +7,12 @@ export function pick<T>(all: readonly T[], rng: Rng): T {
 }
 
 /** Returns a random duration from 4 ms to 4 s, with each order of magnitude equally likely. */
-export function span(rng: Rng): number {
-  return octave(4, 10, rng);
+export function randomDurationUs(rng: Rng): number {
+  return logUniformUs(4, 10, rng);
 }
 
 /** Returns a random duration in microseconds, from `leastMs` up to `octaves` doublings of that, with each doubling equally likely. */
-export function octave(leastMs: number, octaves: number, rng: Rng): number {
+export function logUniformUs(leastMs: number, octaves: number, rng: Rng): number {
   const fromMs = leastMs << rng.below(octaves);
   return rng.between(fromMs, 2 * fromMs) * US_PER_MS;
 }

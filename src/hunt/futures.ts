@@ -1,13 +1,13 @@
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { endingOf } from '../scenario/document/ending.ts';
+import { migrationCommandsOf } from '../scenario/document/ending.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { stuckAfterUs } from '../scenario/document/stuck-after.ts';
-import { endsOf, isHealing } from './healing.ts';
+import { faultEndsOf, isHealing } from './healing.ts';
 import type { HuntJob } from './job.ts';
 import type { Runner } from './runner.ts';
-import type { Branching, Failing, Futures, Later } from './state.ts';
+import type { FuturesAtMoment, FailingRun, Futures, LaterCommands } from './state.ts';
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
@@ -19,7 +19,7 @@ const RESOLUTION_US = 10 * US_PER_MS;
 export function futureScenario(
   scenario: ScenarioDoc,
   at: SimTime,
-  later: Later,
+  later: LaterCommands,
   future: number,
 ): ScenarioDoc {
   const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
@@ -51,9 +51,9 @@ export function mustRecover({ commands }: ScenarioDoc): boolean {
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!mustRecover(scenario)) return [];
   const { commands } = scenario;
-  const needless = endsOf(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
+  const needless = faultEndsOf(commands).filter((_, i) => (commands[i]?.at ?? 0) > at);
   const earlier = commands.filter((command) => command.at <= at);
-  const ending = endingOf(scenario);
+  const ending = migrationCommandsOf(scenario);
   const isEnding = ending.some((step) => step.at <= at);
   return commands.filter(
     (command) =>
@@ -67,7 +67,7 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
  * Returns the moments from which futures branch: the start, the failure, just before and just after each command that futures drop, and
  * then the middles of the widest gaps.
  */
-export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
+export function branchMomentsOf({ scenario, finding }: FailingRun): readonly SimTime[] {
   const { commands } = scenario;
   const steps = mustRecover(scenario)
     ? commands.filter((each) => !isHealing(each, commands) && each.do !== 'expectRecovery')
@@ -93,7 +93,7 @@ function middleOf(from: SimTime, to: SimTime): SimTime | null {
 
 /** Runs the futures of a failing run, and reports the results as they arrive: first without the later commands, then with them. */
 export async function exploreFutures(
-  run: Failing,
+  run: FailingRun,
   judged: Pick<HuntJob, 'goal' | 'checks'>,
   runner: Runner,
   onFutures: (futures: Futures) => void,
@@ -104,16 +104,16 @@ export async function exploreFutures(
     futures = { ...futures, ...change };
     onFutures(futures);
   };
-  const add = (later: Later, branching: Branching) =>
+  const add = (later: LaterCommands, branching: FuturesAtMoment) =>
     update({ [later]: [...futures[later], branching].sort((a, b) => a.at - b.at) });
-  const jobsAt = (at: SimTime, later: Later): HuntJob[] =>
+  const jobsAt = (at: SimTime, later: LaterCommands): HuntJob[] =>
     Array.from({ length: FUTURES_PER_MOMENT }, (_, future) => ({
       ...judged,
       scenario: futureScenario(scenario, at, later, future),
       nemesis: false,
       control: null,
     }));
-  const curve = (moments: readonly SimTime[], later: Later) => {
+  const curve = (moments: readonly SimTime[], later: LaterCommands) => {
     const fails: boolean[] = [];
     return runner.each(
       moments.flatMap((at) => jobsAt(at, later)),
@@ -127,7 +127,7 @@ export async function exploreFutures(
   };
 
   update({});
-  const moments = momentsOf(run);
+  const moments = branchMomentsOf(run);
   await curve(moments, 'dropped');
   if (runner.halted) return;
 

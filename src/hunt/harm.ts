@@ -1,9 +1,15 @@
 import { Rng } from '../base/rng.ts';
 import { branchOf } from './leads.ts';
-import { ROUND, type Runner } from './runner.ts';
-import { shrunkOf } from './shrink.ts';
-import { DEFAULT_BUDGET, type Failing, type Find, type Harm, type HuntPlan } from './state.ts';
-import type { PlannedTrial, Trials } from './trials.ts';
+import { TRIALS_PER_ROUND, type Runner } from './runner.ts';
+import { shrinkFailure } from './shrink.ts';
+import {
+  DEFAULT_BUDGET,
+  type FailingRun,
+  type FailingTrial,
+  type HarmSearch,
+  type HuntPlan,
+} from './state.ts';
+import type { PlannedTrial, TrialPlanner } from './trials.ts';
 
 /** The budget of the search for harm, as a percentage of the plan's budget, or of the default budget if that is less. */
 const BUDGET_PERCENT = 25;
@@ -14,17 +20,17 @@ const BUDGET_PERCENT = 25;
  * `from`.
  */
 export async function huntHarm(
-  { scenario, finding }: Failing,
+  { scenario, finding }: FailingRun,
   from: number,
   plan: HuntPlan,
-  trials: Trials,
+  trials: TrialPlanner,
   runner: Runner,
-  onHarm: (harm: Harm) => void,
+  onHarm: (harm: HarmSearch) => void,
 ): Promise<void> {
-  let harm: Harm = { runs: 0, find: null, shrunk: null };
+  let harm: HarmSearch = { runs: 0, find: null, shrunk: null };
   let left = (Math.min(plan.budget, DEFAULT_BUDGET) * BUDGET_PERCENT) / 100;
   let last: Omit<PlannedTrial, 'hear'> | undefined;
-  const update = (change: Partial<Harm>) => {
+  const update = (change: Partial<HarmSearch>) => {
     harm = { ...harm, ...change };
     onHarm(harm);
   };
@@ -44,7 +50,7 @@ export async function huntHarm(
   update({});
   while (searching()) {
     const first = from + harm.runs;
-    const round = Array.from({ length: ROUND }, (_, i) => planned(first + i));
+    const round = Array.from({ length: TRIALS_PER_ROUND }, (_, i) => planned(first + i));
     const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
       last = round[i];
@@ -53,7 +59,7 @@ export async function huntHarm(
       // A failed assertion, which has no `says`, is an internal invariant too, and does not count as harm.
       const isHarm =
         found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
-      const find: Find | null = isHarm
+      const find: FailingTrial | null = isHarm
         ? {
             trial: first + i,
             base: played.scenario.id,
@@ -68,5 +74,5 @@ export async function huntHarm(
     });
   }
   if (harm.find !== null && last !== undefined)
-    await shrunkOf(harm.find, last, runner, (shrunk) => update({ shrunk }));
+    await shrinkFailure(harm.find, last, runner, (shrunk) => update({ shrunk }));
 }

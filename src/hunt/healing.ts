@@ -1,5 +1,5 @@
 import { samePlain } from '../base/same.ts';
-import { REPAIRS, undoing } from '../scenario/actions/undoing.ts';
+import { REPAIR_ACTIONS, inverseAction } from '../scenario/actions/undoing.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 
@@ -12,13 +12,13 @@ export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCo
   if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;
   if (command.do === 'deleteStore')
     return earlier.some((each) => each.do === 'loseDisk' && each.store === command.store);
-  return REPAIRS.includes(command.do);
+  return REPAIR_ACTIONS.includes(command.do);
 }
 
 /** Returns for each command the later command that ends the fault it began; undefined if there is none. */
-export function endsOf(commands: readonly ScenarioCommand[]): readonly (ScenarioCommand | undefined)[] {
+export function faultEndsOf(commands: readonly ScenarioCommand[]): readonly (ScenarioCommand | undefined)[] {
   return commands.map((command, i) => {
-    const end = undoing(command);
+    const end = inverseAction(command);
     if (end === null) return undefined;
     return commands
       .slice(i + 1)

@@ -2,15 +2,15 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { exploreFutures } from './futures.ts';
 import { huntHarm } from './harm.ts';
-import type { Played, RunJobs, StopFlag } from './job.ts';
+import type { TrialResult, RunJobs, StopFlag } from './job.ts';
 import { isHang } from './job.ts';
-import { ROUND, Runner } from './runner.ts';
-import { shrunkOf } from './shrink.ts';
-import type { Dot, Failing, Find, HuntPlan, HuntState } from './state.ts';
-import { isUnchanged } from './state.ts';
+import { TRIALS_PER_ROUND, Runner } from './runner.ts';
+import { shrinkFailure } from './shrink.ts';
+import type { TrialSummary, FailingRun, FailingTrial, HuntPlan, HuntState } from './state.ts';
+import { isUnchangedTrial } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
-import { Trials } from './trials.ts';
-import { addTried, NOTHING_TRIED, triedIn } from './tried.ts';
+import { TrialPlanner } from './trials.ts';
+import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './tried.ts';
 
 /**
  * Searches for a run that fails, shrinks it, and tries its futures. `onState` is called after every step, and the last state is also the
@@ -24,10 +24,10 @@ export async function hunt(
   stop: StopFlag = { aborted: false },
   isSpent: () => boolean = () => false,
 ): Promise<Result<HuntState>> {
-  const trials = Trials.of(plan);
+  const trials = TrialPlanner.of(plan);
   if (!trials.ok) return trials;
   const runner = new Runner(runJobs, stop);
-  let state = startOf(plan);
+  let state = initialHuntState(plan);
   const update = (change: Partial<HuntState>) => {
     state = { ...state, ...change };
     onState(state);
@@ -39,7 +39,7 @@ export async function hunt(
   let last: PlannedTrial | undefined;
   while (searching()) {
     const from = state.next;
-    const round = Array.from({ length: ROUND }, (_, i) => trials.value.next(from + i));
+    const round = Array.from({ length: TRIALS_PER_ROUND }, (_, i) => trials.value.next(from + i));
     const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
       last = round[i];
@@ -53,11 +53,11 @@ export async function hunt(
   if (find !== null && last !== undefined) {
     const { goal, checks } = last.job;
     update({ phase: 'shrinking' });
-    const smallest = await shrunkOf(find, last, runner, (shrunk) => update({ shrunk }));
+    const smallest = await shrinkFailure(find, last, runner, (shrunk) => update({ shrunk }));
     const shrunk = await withNoticed(smallest, plan, runner);
     update({ shrunk });
     // The scenario as given may do harm later on, in the part that shrinking to its first violation has cut off.
-    const harmFrom = isUnchanged(plan, find.trial) ? find.trial : state.next;
+    const harmFrom = isUnchangedTrial(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
       await huntHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) => update({ phase: 'harm', harm }));
     if (plan.futures && !runner.halted)
@@ -65,15 +65,15 @@ export async function hunt(
         update({ phase: 'futures', futures }),
       );
   }
-  const unrelated: Find[] = [];
+  const unrelated: FailingTrial[] = [];
   for (const each of state.unrelated) unrelated.push(await withNoticed(each, plan, runner));
   if (runner.problem !== null) return fail(runner.problem);
   update({ phase: 'done', unrelated, stopped: runner.halted });
   return ok(state);
 }
 
-async function withNoticed<F extends Failing>(failing: F, { goal }: HuntPlan, runner: Runner): Promise<F> {
-  let noticed: Failing['noticed'];
+async function withNoticed<F extends FailingRun>(failing: F, { goal }: HuntPlan, runner: Runner): Promise<F> {
+  let noticed: FailingRun['noticed'];
   if (runner.halted) return failing;
   await runner.each(
     [{ scenario: failing.scenario, goal, nemesis: false, control: null, toEnd: true }],
@@ -86,13 +86,13 @@ async function withNoticed<F extends Failing>(failing: F, { goal }: HuntPlan, ru
 }
 
 /** Returns a hunt's state before its first trial. */
-export function startOf(plan: HuntPlan): HuntState {
+export function initialHuntState(plan: HuntPlan): HuntState {
   return {
     phase: 'hunting',
     stopped: false,
     dots: [],
     next: plan.from,
-    tried: NOTHING_TRIED,
+    tried: EMPTY_COVERAGE,
     find: null,
     unrelated: [],
     shrunk: null,
@@ -101,19 +101,19 @@ export function startOf(plan: HuntPlan): HuntState {
   };
 }
 
-function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<HuntState> {
+function afterTrial(state: HuntState, played: TrialResult, plan: HuntPlan): Partial<HuntState> {
   const { tried, next: trial, unrelated } = state;
   const { scenario, finding, print } = played;
   const outcome = outcomeOf(played);
   const counted = {
     dots: [...state.dots, { trial, base: scenario.id, outcome, scenario, finding }],
     next: trial + 1,
-    tried: addTried(tried, triedIn(played)),
+    tried: addCoverage(tried, coverageOfTrial(played)),
   };
   if (finding === null || outcome === 'not-at-rest') return counted;
   const otherwise = plan.off.length > 0 ? 'clean' : 'none';
   const control = outcome === 'unrelated' ? 'fails' : otherwise;
-  const find: Find = { trial, base: scenario.id, scenario, finding, print, control };
+  const find: FailingTrial = { trial, base: scenario.id, scenario, finding, print, control };
   if (outcome === 'failed') {
     const kept = scenario.commands.map((_, i) => i);
     return { ...counted, find, shrunk: { scenario, finding, print, kept, tries: 0, events: 0 } };
@@ -122,7 +122,7 @@ function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<H
   return known ? counted : { ...counted, unrelated: [...unrelated, find] };
 }
 
-function outcomeOf({ finding, control, isJudged }: Played): Dot['outcome'] {
+function outcomeOf({ finding, control, isJudged }: TrialResult): TrialSummary['outcome'] {
   if (finding === null) return isJudged ? 'clean' : 'not-at-rest';
   // A varied script may well leave something broken, so a hang that also occurs with the rule on proves nothing.
   if (isHang(finding) && control !== null) return 'not-at-rest';

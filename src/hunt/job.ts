@@ -4,8 +4,8 @@ import type { RuleSet } from '../model/config.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { Branch, Reached, SometimesId } from '../model/sometimes.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../model/sometimes.ts';
 
 /** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
 export interface HuntJob {
@@ -16,9 +16,9 @@ export interface HuntJob {
   /** True if the nemesis must not change the load and the settings. */
   readonly asGiven?: boolean;
   /** The moment up to which the nemesis replays the script, before it continues with new faults. */
-  readonly branch?: Branch | undefined;
+  readonly branch?: TrialBranchPoint | undefined;
   /** The coverage points that few trials have reached, for the nemesis to strike at. */
-  readonly rare?: readonly SometimesId[];
+  readonly rare?: readonly CoveragePointId[];
   /** Makes the nemesis hold its active faults for `us` longer, once it has issued `percent` of its commands. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** The ids of the checks that judge the run; all checks if absent. */
@@ -54,18 +54,18 @@ export interface Finding {
 export type Counts = Readonly<Record<string, number>>;
 
 /** Returns the kind under which a command is counted: the kind of its fault, or else its action. */
-export function kindOf(command: ScenarioCommand): string {
+export function commandKindOf(command: ScenarioCommand): string {
   return command.do === 'fault' ? command.fault : command.do;
 }
 
-export interface Played {
+export interface TrialResult {
   /** A scenario that replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
   readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
   /** How the control run failed; null if it was clean, or was not run. */
   readonly control: Finding | null;
   /** The run's fingerprint digits, for the link to the failure. */
-  readonly print: RunPrint;
+  readonly print: LinkFingerprint;
   /** The number of simulated events, summed over every run of the job. */
   readonly events: number;
   /** Indexes of the job's commands that were not possible. The scenario of a failure lacks them. */
@@ -75,7 +75,7 @@ export interface Played {
   /** How often each rare event happened, such as a merge or a snapshot. */
   readonly paths: Counts;
   /** The coverage points that the run reached, and where it first reached each. */
-  readonly marks: readonly Reached[];
+  readonly marks: readonly CoverageHit[];
   /** False if the run ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
   /**
@@ -86,7 +86,7 @@ export interface Played {
 }
 
 /** The result of a hunt's job. An error means that the cluster cannot be built. */
-export type HuntAnswer = Result<Played>;
+export type HuntAnswer = Result<TrialResult>;
 
 /**
  * Runs jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned false, no

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../base/rng.ts';
-import type { SometimesId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/sometimes.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { nemesisTikv } from '../scenario/library/nemesis-tikv.ts';
-import type { Played } from './job.ts';
-import { branchOf, Leads } from './leads.ts';
+import type { TrialResult } from './job.ts';
+import { branchOf, CoverageLeads } from './leads.ts';
 
 const S = US_PER_S;
 
-function played(id: string, ...marks: SometimesId[]): Played {
+function played(id: string, ...marks: CoveragePointId[]): TrialResult {
   return {
     ...{ scenario: { ...nemesisTikv, id }, finding: null, control: null, print: { steps: 0, digits: [] } },
     ...{ events: 1, refused: [], actions: {}, paths: {}, isJudged: true },
@@ -18,7 +18,7 @@ function played(id: string, ...marks: SometimesId[]): Played {
 }
 
 test('most branches leave the trial that reached a rare mark, until they have used it up', () => {
-  const leads = new Leads();
+  const leads = new CoverageLeads();
   leads.note(played('rare', 'raft.snapshot-on-merging-peer'));
   for (let i = 0; i < 30; i++) leads.note(played('common', 'raft.snapshot-applied'));
   const ids = Array.from({ length: 200 }, (_, i) => leads.follow(Rng.fromSeed(i)).scenario.id);
@@ -27,7 +27,7 @@ test('most branches leave the trial that reached a rare mark, until they have us
 });
 
 test('marks are rare until one trial in sixteen has reached them', () => {
-  const leads = new Leads();
+  const leads = new CoverageLeads();
   leads.note(played('rare', 'merge.rolled-back'));
   expect(leads.rare).toEqual([]);
   for (let i = 0; i < 30; i++) leads.note(played('common', 'raft.snapshot-applied'));

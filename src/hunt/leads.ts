@@ -1,16 +1,21 @@
 import type { Rng } from '../base/rng.ts';
-import { type Branch, type Reached, SOMETIMES_IDS, type SometimesId } from '../model/sometimes.ts';
+import {
+  type TrialBranchPoint,
+  type CoverageHit,
+  COVERAGE_POINT_IDS,
+  type CoveragePointId,
+} from '../model/sometimes.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { endingOf } from '../scenario/document/ending.ts';
+import { migrationCommandsOf } from '../scenario/document/ending.ts';
 import { pick } from './chance.ts';
-import type { Played } from './job.ts';
+import type { TrialResult } from './job.ts';
 import { must } from '../base/assert.ts';
 
 /** A trial that has reached a coverage point, from which new trials can branch. */
 interface Lead {
   readonly scenario: ScenarioDoc;
-  readonly reached: Reached;
+  readonly reached: CoverageHit;
   /** The number of trials that have reached the coverage point, plus those that were branched from it. */
   readonly uses: number;
 }
@@ -28,23 +33,23 @@ const RARE_ONE_IN = 16;
  * Keeps for each coverage point the newest trial that reached it. The fewer trials reached a point, the more often new trials branch from
  * there.
  */
-export class Leads {
-  private readonly byMark = new Map<SometimesId, Lead>();
+export class CoverageLeads {
+  private readonly byMark = new Map<CoveragePointId, Lead>();
 
-  private readonly reaches = new Map<SometimesId, number>();
+  private readonly reaches = new Map<CoveragePointId, number>();
   private trials = 0;
 
   /** The coverage points that few trials have reached. Empty during the first trials, when all would count as rare. */
-  get rare(): readonly SometimesId[] {
+  get rare(): readonly CoveragePointId[] {
     if (this.trials < RARE_ONE_IN) return [];
-    return SOMETIMES_IDS.filter((id) => (this.reaches.get(id) ?? 0) * RARE_ONE_IN < this.trials);
+    return COVERAGE_POINT_IDS.filter((id) => (this.reaches.get(id) ?? 0) * RARE_ONE_IN < this.trials);
   }
 
   get isEmpty(): boolean {
     return this.byMark.size === 0;
   }
 
-  note({ scenario, marks, finding }: Played): void {
+  note({ scenario, marks, finding }: TrialResult): void {
     this.trials++;
     for (const { mark } of marks) this.reaches.set(mark, (this.reaches.get(mark) ?? 0) + 1);
     if (finding !== null) return;
@@ -75,10 +80,10 @@ export class Leads {
 /** Returns a trial that replays `played` up to a moment. Of the later commands it keeps only the plot's ending, each step once. */
 export function branchOf(
   played: ScenarioDoc,
-  { at, process, region }: Omit<Branch, 'salt'>,
+  { at, process, region }: Omit<TrialBranchPoint, 'salt'>,
   rng: Rng,
-): { readonly scenario: ScenarioDoc; readonly branch: Branch } {
-  const ending = endingOf(played);
+): { readonly scenario: ScenarioDoc; readonly branch: TrialBranchPoint } {
+  const ending = migrationCommandsOf(played);
   const isLastOfEnding = (command: ScenarioCommand): boolean =>
     ending.findLast((step) => step.do === command.do) === command;
   const commands = played.commands.filter((command) =>

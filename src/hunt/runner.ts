@@ -1,7 +1,7 @@
-import type { HuntAnswer, HuntJob, Played, RunJobs, StopFlag } from './job.ts';
+import type { HuntAnswer, HuntJob, TrialResult, RunJobs, StopFlag } from './job.ts';
 
 /** The number of trials that are planned at once. It must not depend on the number of workers, or the hunt's result would. */
-export const ROUND = 16;
+export const TRIALS_PER_ROUND = 16;
 
 /** Runs a hunt's jobs and passes the answers on in the order of the jobs, so that nothing depends on which worker was faster. */
 export class Runner {
@@ -20,7 +20,10 @@ export class Runner {
   }
 
   /** Runs the jobs, and calls `onPlayed` with each result in order. If `onPlayed` returns false, the remaining jobs are dropped. */
-  async each(jobs: readonly HuntJob[], onPlayed: (played: Played, index: number) => boolean): Promise<void> {
+  async each(
+    jobs: readonly HuntJob[],
+    onPlayed: (played: TrialResult, index: number) => boolean,
+  ): Promise<void> {
     if (this.halted || jobs.length === 0) return;
     const waiting = new Map<number, HuntAnswer>();
     let heard = 0;

@@ -3,7 +3,7 @@ import { must } from '../base/assert.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
-import type { Played } from './job.ts';
+import type { TrialResult } from './job.ts';
 import { Shrinker } from './shrink.ts';
 
 test.each([
@@ -40,7 +40,7 @@ function shrunkWith(needed: readonly string[], events: number) {
     for (const [i, job] of jobs.entries()) {
       run.push(JSON.stringify(job.scenario));
       const faults = job.scenario.commands.flatMap((each) => (each.do === 'fault' ? [each.id] : []));
-      const played: Played = {
+      const played: TrialResult = {
         ...{ scenario: job.scenario, print, events, control: null, isJudged: true },
         ...{ refused: [], actions: {}, paths: {}, marks: [] },
         finding: needed.every((id) => faults.includes(id)) ? finding : null,

@@ -4,10 +4,10 @@ import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
-import { endsOf } from './healing.ts';
-import { type Finding, type HuntJob, isHang, type Played } from './job.ts';
+import { faultEndsOf } from './healing.ts';
+import { type Finding, type HuntJob, isHang, type TrialResult } from './job.ts';
 import type { Runner } from './runner.ts';
-import type { Failing, Shrunk } from './state.ts';
+import type { FailingRun, ShrunkRun } from './state.ts';
 
 /**
  * The most candidates that shrinking runs. Each is a whole run, so this and `EVENTS_MAX` bound the work for a failure that needs many
@@ -29,7 +29,7 @@ interface Candidate {
   readonly kept: readonly number[];
 }
 
-type Answer = Pick<Played, 'scenario' | 'finding' | 'control' | 'print' | 'events' | 'refused'>;
+type Answer = Pick<TrialResult, 'scenario' | 'finding' | 'control' | 'print' | 'events' | 'refused'>;
 
 /** Indexes of commands, in groups that are dropped together. */
 type Groups = readonly (readonly number[])[];
@@ -44,14 +44,14 @@ type Steps<T> = Generator<readonly HuntJob[], T, void>;
  * that a hunt can drive it with workers, a sweep on its own thread, and a fork from keyframes.
  */
 export class Shrinker {
-  best: Shrunk;
+  best: ShrunkRun;
   private offered: readonly Candidate[] = [];
   private taken = -1;
   /** The scenarios that were already run, as JSON. Several steps may produce the same one, and a run is deterministic. */
   private readonly tried = new Set<string>();
 
   constructor(
-    found: Failing,
+    found: FailingRun,
     private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'harmOnly' | 'control'>,
     /** The scenario's settings before any were randomized. */
     private readonly plain: SystemConfig = found.scenario.config,
@@ -62,7 +62,7 @@ export class Shrinker {
   }
 
   *steps(): Steps<void> {
-    yield* this.dropInBulk(unitsOf);
+    yield* this.dropInBulk(commandGroupsOf);
     yield* this.dropSingly();
     const before = this.best.scenario;
     yield* this.lighten();
@@ -175,7 +175,7 @@ export class Shrinker {
    */
   private *dropSingly(): Steps<void> {
     const parts = () => {
-      const units = unitsOf(this.best.scenario.commands);
+      const units = commandGroupsOf(this.best.scenario.commands);
       if (isHang(this.best.finding)) return units;
       return units.flatMap((unit) => (unit.length > 1 ? [unit, ...unit.slice(1).map((i) => [i])] : [unit]));
     };
@@ -219,15 +219,15 @@ export class Shrinker {
 }
 
 /** Shrinks the failure of a trial with the hunt's workers. `onBest` is called after every try. */
-export async function shrunkOf(
-  found: Failing,
+export async function shrinkFailure(
+  found: FailingRun,
   {
     job: { goal, checks, harmOnly, control },
     plain,
   }: { readonly job: HuntJob; readonly plain: SystemConfig },
   runner: Runner,
-  onBest: (best: Shrunk) => void,
-): Promise<Shrunk> {
+  onBest: (best: ShrunkRun) => void,
+): Promise<ShrunkRun> {
   const shrinker = new Shrinker(found, { goal, checks, harmOnly, control }, plain);
   for (const jobs of shrinker.steps()) {
     await runner.each(jobs, (played, i) => {
@@ -253,7 +253,7 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
 }
 
 /** Groups the commands that belong together, such as a fault and its end, or a crash and its restart. */
-export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
+export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
   const units: number[][] = [];
   const open = new Map<string, number[]>();
   for (const [i, command] of commands.entries()) {
@@ -271,11 +271,11 @@ export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
   return units;
 }
 
-/** Like `unitsOf`, but also groups a zone's restart or a changefeed's resumption with the command that it ends. */
+/** Like `commandGroupsOf`, but also groups a zone's restart or a changefeed's resumption with the command that it ends. */
 function causesOf(commands: readonly ScenarioCommand[]): Groups {
-  const ends = endsOf(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
+  const ends = faultEndsOf(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
   const causes: number[][] = [];
-  for (const unit of unitsOf(commands)) {
+  for (const unit of commandGroupsOf(commands)) {
     const ended = causes.find((cause) => cause.some((i) => ends[i] === unit[0]));
     if (ended === undefined) causes.push([...unit]);
     else ended.push(...unit);

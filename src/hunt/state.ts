@@ -1,9 +1,9 @@
 import type { RunCondition } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
 import type { Finding } from './job.ts';
-import type { Tried } from './tried.ts';
+import type { HuntCoverage } from './tried.ts';
 
 /** The parameters of a hunt. Its result depends on nothing else. */
 export interface HuntPlan {
@@ -41,12 +41,12 @@ export const DEFAULT_PLAN: HuntPlan = {
  * True if a trial runs the plan's scenario unchanged, as trial 0 does. Another seed, or one more fault, could spoil the race by which that
  * scenario fails.
  */
-export function isUnchanged({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
+export function isUnchangedTrial({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
   return scenario !== null && trial === 0;
 }
 
 /** The summary of one trial of a hunt. */
-export interface Dot {
+export interface TrialSummary {
   readonly trial: number;
   /** The id of the scenario that the trial was made from. */
   readonly base: string;
@@ -61,15 +61,15 @@ export interface Dot {
 }
 
 /** A run that fails. */
-export interface Failing {
+export interface FailingRun {
   readonly scenario: ScenarioDoc;
   readonly finding: Finding;
-  readonly print: RunPrint;
+  readonly print: LinkFingerprint;
   /** The checks that the run violates by its end and that a client or a target's reader can see; absent until that is known. */
   readonly noticed?: readonly string[] | undefined;
 }
 
-export interface Find extends Failing {
+export interface FailingTrial extends FailingRun {
   readonly trial: number;
   readonly base: string;
   /** The result of the same commands with the rules on; `none` if the plan has no rule off. */
@@ -77,7 +77,7 @@ export interface Find extends Failing {
 }
 
 /** The smallest failing run that shrinking has found so far. Its control run is clean. */
-export interface Shrunk extends Failing {
+export interface ShrunkRun extends FailingRun {
   /** For each command of `scenario`, its index among the commands of the original failing run. The other commands were dropped. */
   readonly kept: readonly number[];
   /** The number of candidates that shrinking has run. */
@@ -86,10 +86,10 @@ export interface Shrunk extends Failing {
 }
 
 /** Whether the futures that branch from a moment keep or drop the commands after that moment. */
-export type Later = 'dropped' | 'kept';
+export type LaterCommands = 'dropped' | 'kept';
 
 /** The results of the futures that branch from one moment. `futureScenario` gives the scenario of each future. */
-export interface Branching {
+export interface FuturesAtMoment {
   readonly at: SimTime;
   /** Whether each future fails. */
   readonly fails: readonly boolean[];
@@ -97,8 +97,8 @@ export interface Branching {
 
 export interface Futures {
   /** The results with later commands dropped, for the moments that are done, in time order. `kept` is the same with those commands kept. */
-  readonly dropped: readonly Branching[];
-  readonly kept: readonly Branching[];
+  readonly dropped: readonly FuturesAtMoment[];
+  readonly kept: readonly FuturesAtMoment[];
   /**
    * The moment from which all futures fail, with later commands dropped. `command` is the one given at that moment, if any. Null until the
    * moment is known, and if some future still escapes at the last moment.
@@ -107,11 +107,11 @@ export interface Futures {
 }
 
 /** The state of the search for a run in which a broken internal invariant harms users. */
-export interface Harm {
+export interface HarmSearch {
   readonly runs: number;
   /** The run in which users notice a violation; null while none has been found. */
-  readonly find: Find | null;
-  readonly shrunk: Shrunk | null;
+  readonly find: FailingTrial | null;
+  readonly shrunk: ShrunkRun | null;
 }
 
 /** The state of a hunt. It is immutable: each step of the hunt makes a new one. */
@@ -120,16 +120,16 @@ export interface HuntState {
   /** True if the hunt was stopped before its end. */
   readonly stopped: boolean;
   /** One summary for each trial so far, in order and without gaps. */
-  readonly dots: readonly Dot[];
+  readonly dots: readonly TrialSummary[];
   /** The number of the next trial, which is the `from` of a plan that continues this hunt. */
   readonly next: number;
-  readonly tried: Tried;
-  readonly find: Find | null;
+  readonly tried: HuntCoverage;
+  readonly find: FailingTrial | null;
   /** For each check, the first failure whose control run failed too: a known hole of the real system, or a bug of Raftide. */
-  readonly unrelated: readonly Find[];
+  readonly unrelated: readonly FailingTrial[];
   /** The smallest failing run so far. It is set as soon as `find` is. */
-  readonly shrunk: Shrunk | null;
+  readonly shrunk: ShrunkRun | null;
   /** The search for harm that users can see. Null unless the plan asks for it and no user would have noticed the failure found. */
-  readonly harm: Harm | null;
+  readonly harm: HarmSearch | null;
   readonly futures: Futures | null;
 }

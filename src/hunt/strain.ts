@@ -5,7 +5,7 @@ import type { Setting } from '../model/settings/setting.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
-import { withHistoryKept } from './draw/settings.ts';
+import { withGcSafeForLateFeeds } from './draw/settings.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
@@ -32,7 +32,7 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
  * Returns the scenario with one or two kinds of limit scaled down to a trial's size, or with longer timeouts, which would otherwise hide a
  * hang. With the defaults, a trial is too short and too small to fill a quota, keep a worker busy or see garbage collected.
  */
-export function strained(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
+export function withStressedSettings(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const config = { ...scenario.config } as Groups<unknown>;
   const drawn = [rng.below(STRAINS.length), rng.below(STRAINS.length)];
   for (const [names, valueAt] of STRAINS.filter((_, i) => drawn.includes(i))) {
@@ -43,6 +43,6 @@ export function strained(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
       config[group] = { ...config[group], [name]: value };
     }
   }
-  const changed = withHistoryKept({ ...scenario, config: config as SystemConfig });
+  const changed = withGcSafeForLateFeeds({ ...scenario, config: config as SystemConfig });
   return validate(changed) === null ? changed : scenario;
 }

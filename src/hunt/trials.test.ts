@@ -6,9 +6,9 @@ import { validate } from '../scenario/document/validate.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { canApply } from './features.ts';
-import { kindOf } from './job.ts';
+import { commandKindOf } from './job.ts';
 import type { HuntPlan } from './state.ts';
-import { Trials } from './trials.ts';
+import { TrialPlanner } from './trials.ts';
 import { vary, withOneIncident } from './vary.ts';
 
 const PLAN: Omit<HuntPlan, 'off'> = {
@@ -28,7 +28,7 @@ test('the story of a rule has the feature that the rule needs', () => {
 test.each([...new Map(NEEDY.map((rule) => [rule.needs, rule]))])(
   'every trial for a rule that needs %s has it',
   (_, rule) => {
-    const trials = Trials.of({ ...PLAN, off: [rule.id] });
+    const trials = TrialPlanner.of({ ...PLAN, off: [rule.id] });
     if (!trials.ok) throw new Error(trials.error);
     const scenarios = seeds.slice(0, 40).map((trial) => trials.value.next(trial).job.scenario);
     expect(scenarios.filter(({ id }) => id.startsWith('drawn-')).length).toBeGreaterThan(0);
@@ -48,19 +48,21 @@ test.each([
   const trials = seeds.map((seed) => withOneIncident(story(id), Rng.fromSeed(seed)));
   // An invalid trial would have been replaced by the story itself.
   expect(trials.filter(({ commands }) => commands === story(id).commands)).toHaveLength(0);
-  expect(trials.flatMap(({ commands }) => commands.map(kindOf))).toEqual(expect.arrayContaining(kinds));
+  expect(trials.flatMap(({ commands }) => commands.map(commandKindOf))).toEqual(
+    expect.arrayContaining(kinds),
+  );
 });
 
 test('a varied script may have another operation in place of its own', () => {
   const varied = seeds.map((seed) => vary(story('hlc-merge'), [story('hlc-merge')], Rng.fromSeed(seed)));
   expect(varied.map(validate).filter((problem) => problem !== null)).toEqual([]);
-  const kinds = varied.map(({ commands }) => commands.map(kindOf).join());
+  const kinds = varied.map(({ commands }) => commands.map(commandKindOf).join());
   expect(kinds).toContain('slow-link,put,splitRegion,transferLeader,put,get');
 });
 
 test('a hunt without a rule plans valid races beside its drawn scenarios, and one with a rule has none', () => {
   const planned = (off: readonly string[]) => {
-    const trials = Trials.of({ ...PLAN, off });
+    const trials = TrialPlanner.of({ ...PLAN, off });
     if (!trials.ok) throw new Error(trials.error);
     return seeds.map((trial) => trials.value.next(trial).job.scenario);
   };

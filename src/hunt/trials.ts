@@ -9,20 +9,20 @@ import { setPaths } from '../scenario/document/set.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { RULE_IDS, RULES, withRule } from '../scenario/rules/index.ts';
-import type { Base } from './bases.ts';
-import { basesFor } from './bases.ts';
+import type { TrialSource } from './bases.ts';
+import { trialSourcesFor } from './bases.ts';
 import { drawScenario } from './draw/index.ts';
 import { drawRace } from './draw/race.ts';
-import type { HuntJob, Played } from './job.ts';
-import { type branchOf, Leads } from './leads.ts';
-import { ROUND } from './runner.ts';
-import { type HuntPlan, isUnchanged } from './state.ts';
-import { strained } from './strain.ts';
+import type { HuntJob, TrialResult } from './job.ts';
+import { type branchOf, CoverageLeads } from './leads.ts';
+import { TRIALS_PER_ROUND } from './runner.ts';
+import { type HuntPlan, isUnchangedTrial } from './state.ts';
+import { withStressedSettings } from './strain.ts';
 import { forNemesis, vary, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
-import { WATCHABLE_CONFIG } from '../scenario/document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../scenario/document/defaults.ts';
 import { canApply } from './features.ts';
-import type { Plot } from './draw/plots.ts';
+import type { ScenarioPlot } from './draw/plots.ts';
 import { pick } from './chance.ts';
 
 /** The longest that a story runs in a trial. Some stories allow two minutes, but have shown everything after a few seconds. */
@@ -44,7 +44,7 @@ const BUILDING_EVENTS = 500;
 
 /** The trials and events spent on one source of trials so far. */
 interface Account {
-  readonly base: Base;
+  readonly base: TrialSource;
   planned: number;
   runs: number;
   events: number;
@@ -55,40 +55,41 @@ export interface PlannedTrial {
   /** The scenario's settings before any were randomized. */
   readonly plain: SystemConfig;
   /** Call this with the trial's result, so that later trials are planned from it. */
-  readonly hear: (played: Played) => void;
+  readonly hear: (played: TrialResult) => void;
 }
 
 /**
  * Plans trials so that each source gets its share of the events: a cheap story is run often, and a costly one seldom. A round of trials
  * depends only on the plan and on the rounds before it.
  */
-export class Trials {
+export class TrialPlanner {
   private readonly accounts: readonly Account[];
   /**
    * The leads of random scenarios and of races are kept apart: among the many cheap races, every coverage point of a capture or a sink
    * would count as rare.
    */
-  private readonly leads = { drawn: new Leads(), races: new Leads() };
+  private readonly leads = { drawn: new CoverageLeads(), races: new CoverageLeads() };
 
   private constructor(
     private readonly plan: HuntPlan,
     private readonly rules: readonly RuleSpec[],
   ) {
     const { scenario } = plan;
-    const bases = scenario === null ? basesFor(rules) : [{ scenario, use: 'steady', share: 1 } as const];
+    const bases =
+      scenario === null ? trialSourcesFor(rules) : [{ scenario, use: 'steady', share: 1 } as const];
     this.accounts = bases.map((base) => ({ base, planned: 0, runs: 0, events: 0 }));
   }
 
-  static of(plan: HuntPlan): Result<Trials> {
-    const rules = rulesOf(plan);
-    return rules.ok ? ok(new Trials(plan, rules.value)) : rules;
+  static of(plan: HuntPlan): Result<TrialPlanner> {
+    const rules = disabledRulesOf(plan);
+    return rules.ok ? ok(new TrialPlanner(plan, rules.value)) : rules;
   }
 
   next(trial: number): PlannedTrial {
-    if (isUnchanged(this.plan, trial)) return this.unchanged();
+    if (isUnchangedTrial(this.plan, trial)) return this.unchanged();
     // The first round uses only stories on the rule's topic: they are small and often suffice, and a failure in one is easier to read.
     const isOfStories =
-      trial - this.plan.from < ROUND && this.accounts.some(({ base }) => base.use === 'script');
+      trial - this.plan.from < TRIALS_PER_ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
       .filter(({ base }) =>
         base.use === 'leads' ? !this.leads[base.of].isEmpty : base.use === 'script' || !isOfStories,
@@ -96,7 +97,7 @@ export class Trials {
       .reduce((best, each) => (dueAt(each) < dueAt(best) ? each : best));
     const { base } = account;
     const turn = account.planned++;
-    const hear = (played: Played) => {
+    const hear = (played: TrialResult) => {
       account.runs++;
       account.events += played.events + BUILDING_EVENTS;
       const kind = base.use === 'leads' ? base.of : base.use;
@@ -115,7 +116,7 @@ export class Trials {
   ): Omit<PlannedTrial, 'hear'> {
     return {
       job: { scenario, branch, nemesis: true, rare, ...this.judging(scenario) },
-      plain: WATCHABLE_CONFIG,
+      plain: FAST_TIMERS_CONFIG,
     };
   }
 
@@ -140,13 +141,17 @@ export class Trials {
     };
   }
 
-  private job(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): Omit<PlannedTrial, 'hear'> {
+  private job(
+    base: Exclude<TrialSource, { use: 'leads' }>,
+    turn: number,
+    rng: Rng,
+  ): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
     const plain = scenario ?? this.prepared(this.varied(base, turn, rng));
     // Strain the settings only if a rule is off. Without a control run, a real failure could not be distinguished from what the strain does
     // by itself.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
-    const drawn = isStrained ? strained(plain, rng) : plain;
+    const drawn = isStrained ? withStressedSettings(plain, rng) : plain;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
     const job: HuntJob = {
       scenario: { ...drawn, seed: rng.below(SEEDS), rules: this.switched(drawn.rules, false), beats: [] },
@@ -161,11 +166,11 @@ export class Trials {
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
           : undefined,
     };
-    return { job, plain: base.use === 'drawn' || base.use === 'races' ? WATCHABLE_CONFIG : plain.config };
+    return { job, plain: base.use === 'drawn' || base.use === 'races' ? FAST_TIMERS_CONFIG : plain.config };
   }
 
   /** Returns the scenario for the next trial from a source. The first trial of a script differs from its story only in the seed. */
-  private varied(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
+  private varied(base: Exclude<TrialSource, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
     if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
     if (base.use === 'races') return drawRace(rng);
     if (base.use === 'incidents') return withOneIncident(pick(base.scenarios, rng), rng);
@@ -177,7 +182,7 @@ export class Trials {
   }
 
   /** Draws a random scenario, and draws again with the next plot as long as the scenario lacks the feature that the rules need. */
-  private drawn(plots: readonly Plot[], turn: number, rng: Rng): ScenarioDoc {
+  private drawn(plots: readonly ScenarioPlot[], turn: number, rng: Rng): ScenarioDoc {
     // The first plot depends on the seed, since a short hunt does not use all plots equally often.
     const first = this.plan.seed + this.plan.from + turn;
     for (let again = 0; ; again++) {
@@ -204,7 +209,7 @@ export class Trials {
 }
 
 /** Returns the rules that a plan switches off. Fails with a one-line message for an unknown id. */
-export function rulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> {
+export function disabledRulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> {
   const unknown = off.find((id) => !RULE_IDS.includes(id));
   if (unknown === undefined) return ok(RULES.filter(({ id }) => off.includes(id)));
   return fail(`no rule ${JSON.stringify(unknown)}${didYouMean(unknown, RULE_IDS) || '; try rules'}`);

@@ -1,9 +1,9 @@
-import type { SometimesId } from '../model/sometimes.ts';
-import { SOMETIMES_IDS } from '../model/sometimes.ts';
-import type { Counts, Played } from './job.ts';
+import type { CoveragePointId } from '../model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../model/sometimes.ts';
+import type { Counts, TrialResult } from './job.ts';
 
 /** The coverage of some trials, which shows how much a hunt that finds no failure is worth. */
-export interface Tried {
+export interface HuntCoverage {
   readonly runs: number;
   /** The number of simulated events, which counts against the plan's budget. */
   readonly events: number;
@@ -15,9 +15,16 @@ export interface Tried {
   readonly marks: Counts;
 }
 
-export const NOTHING_TRIED: Tried = { runs: 0, events: 0, deeds: {}, paths: {}, judged: 0, marks: {} };
+export const EMPTY_COVERAGE: HuntCoverage = {
+  runs: 0,
+  events: 0,
+  deeds: {},
+  paths: {},
+  judged: 0,
+  marks: {},
+};
 
-export function triedIn(played: Played): Tried {
+export function coverageOfTrial(played: TrialResult): HuntCoverage {
   return {
     runs: 1,
     // A run without events still counts as one, so that every budget runs out.
@@ -29,7 +36,7 @@ export function triedIn(played: Played): Tried {
   };
 }
 
-export function addTried(a: Tried, b: Tried): Tried {
+export function addCoverage(a: HuntCoverage, b: HuntCoverage): HuntCoverage {
   return {
     runs: a.runs + b.runs,
     events: a.events + b.events,
@@ -40,8 +47,8 @@ export function addTried(a: Tried, b: Tried): Tried {
   };
 }
 
-export function marksNotReached({ marks }: Tried): readonly SometimesId[] {
-  return SOMETIMES_IDS.filter((id) => !(id in marks));
+export function marksNotReached({ marks }: HuntCoverage): readonly CoveragePointId[] {
+  return COVERAGE_POINT_IDS.filter((id) => !(id in marks));
 }
 
 function sum(a: Counts, b: Counts): Counts {

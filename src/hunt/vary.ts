@@ -1,13 +1,13 @@
 import type { Rng } from '../base/rng.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
-import { inOrder } from '../scenario/document/commands.ts';
+import { sortCommands } from '../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
-import { pick, span } from './chance.ts';
-import { incident, insteadOf } from './incidents/index.ts';
-import { unitsOf } from './shrink.ts';
+import { pick, randomDurationUs } from './chance.ts';
+import { drawIncident, drawReplacement } from './incidents/index.ts';
+import { commandGroupsOf } from './shrink.ts';
 
 type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
 
@@ -35,7 +35,7 @@ export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng:
  * several things are wrong, and the nemesis heals too soon for them.
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
-  const commands = incident(scenario, rng);
+  const commands = drawIncident(scenario, rng);
   const at = STARTED_US + rng.between(400, 1_400) * US_PER_MS;
   const endAtUs = at + Math.max(0, ...commands.map((each) => each.at)) + US_PER_S / 2;
   const untilUs = endAtUs + pick(AFTERMATHS_US, rng);
@@ -89,18 +89,21 @@ function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
 /** Draws a time shortly before or after a command of the script, since that is where a story is most sensitive. */
 function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
   if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
-  return pick(commands, rng).at + (rng.chance(1, 2) ? span(rng) : -span(rng));
+  return pick(commands, rng).at + (rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng));
 }
 
 function withCommands(scenario: ScenarioDoc, commands: readonly ScenarioCommand[]): ScenarioDoc {
   const within = commands.filter(({ at }) => at <= scenario.untilUs);
-  return { ...scenario, commands: inOrder(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))) };
+  return {
+    ...scenario,
+    commands: sortCommands(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))),
+  };
 }
 
 /** Picks a random unit of the script: a fault with its healing, a crash with its restart, or a single command. */
 function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   if (commands.length === 0) return [];
-  const unit = pick(unitsOf(commands), rng);
+  const unit = pick(commandGroupsOf(commands), rng);
   return commands.filter((_, i) => unit.includes(i));
 }
 
@@ -119,7 +122,7 @@ function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], a
 const shift: Change = (scenario, rng) => {
   const first = rng.below(Math.max(1, scenario.commands.length));
   const last = rng.chance(1, 2) ? first : Infinity;
-  const by = rng.chance(1, 2) ? span(rng) : -span(rng);
+  const by = rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng);
   return withCommands(
     scenario,
     scenario.commands.map((each, i) => (i < first || i > last ? each : { ...each, at: each.at + by })),
@@ -140,7 +143,7 @@ const borrow: Change = (scenario, rng, others) => {
 };
 
 const addIncident: Change = (scenario, rng) =>
-  inserted(scenario, incident(scenario, rng), moment(scenario, rng));
+  inserted(scenario, drawIncident(scenario, rng), moment(scenario, rng));
 
 /**
  * Replaces an operation with another on the same Region, or a fault with another of the same process. Later commands are delayed until the
@@ -150,7 +153,7 @@ const replace: Change = (scenario, rng) => {
   const unit = someUnit(scenario, rng);
   const [first] = unit;
   if (first === undefined) return scenario;
-  const instead = insteadOf(unit, scenario, rng);
+  const instead = drawReplacement(unit, scenario, rng);
   if (instead.length === 0) return scenario;
   const longerUs = 'region' in first ? (instead.at(-1)?.at ?? 0) : 0;
   const rest = scenario.commands

@@ -10,10 +10,10 @@ import { parseDuration, US_PER_MS } from './time.ts';
  */
 
 /** A validator: returns the parsed argument, or one line that says what is wrong with it. */
-export type Shape<T> = (name: string, input: unknown) => Result<T>;
+export type Validator<T> = (name: string, input: unknown) => Result<T>;
 
 /** Formats a value for an error message: as JSON, truncated to 60 characters. */
-export function show(value: unknown): string {
+export function formatArgument(value: unknown): string {
   if (value === undefined) return 'nothing';
   const json = jsonOf(value);
   return json.length > 60 ? `${json.slice(0, 57)}…` : json;
@@ -30,10 +30,12 @@ function jsonOf(value: unknown): string {
 }
 
 /** Builds a validator from `read`, which returns undefined if the input is not what `expected` describes. */
-export function expecting<T>(expected: string, read: (input: unknown) => T | undefined): Shape<T> {
+export function makeValidator<T>(expected: string, read: (input: unknown) => T | undefined): Validator<T> {
   return (name, input) => {
     const value = read(input);
-    return value === undefined ? fail(`${name}: expected ${expected}, got ${show(input)}`) : ok(value);
+    return value === undefined
+      ? fail(`${name}: expected ${expected}, got ${formatArgument(input)}`)
+      : ok(value);
   };
 }
 
@@ -43,38 +45,40 @@ export function orThrow<T>(result: Result<T>): T {
   return result.value;
 }
 
-export function choiceOf<const T extends string>(choices: readonly T[]): Shape<T> {
-  return expecting(`one of ${choices.join(', ')}`, (input) => choices.find((choice) => choice === input));
+export function choiceOf<const T extends string>(choices: readonly T[]): Validator<T> {
+  return makeValidator(`one of ${choices.join(', ')}`, (input) => choices.find((choice) => choice === input));
 }
 
-export function wholeNumber(min: number, max: number): Shape<number> {
-  return expecting(`a whole number from ${min} to ${max}`, (input) =>
+export function wholeNumber(min: number, max: number): Validator<number> {
+  return makeValidator(`a whole number from ${min} to ${max}`, (input) =>
     typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max ? input : undefined,
   );
 }
 
 /** Makes a validator optional: both null and an omitted argument give null. */
-export function orNull<T>(shape: Shape<T>): Shape<T | null> {
+export function orNull<T>(shape: Validator<T>): Validator<T | null> {
   return (name, input) => (input === null || input === undefined ? ok(null) : shape(name, input));
 }
 
-export const someText = expecting('a text', (input) => (typeof input === 'string' ? input : undefined));
+export const textValidator = makeValidator('a text', (input) =>
+  typeof input === 'string' ? input : undefined,
+);
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export const someObject = expecting('an object', (input) =>
+export const objectValidator = makeValidator('an object', (input) =>
   typeof input === 'object' && input !== null && !Array.isArray(input) ? (input as Fields) : undefined,
 );
 
 /** Builds a validator for an object with the given fields. Other fields are dropped. */
 export function objectOf<T extends object>(shapes: {
-  readonly [Field in keyof T]: Shape<T[Field]>;
-}): Shape<T> {
+  readonly [Field in keyof T]: Validator<T[Field]>;
+}): Validator<T> {
   return (name, input) => {
-    const given = someObject(name, input);
+    const given = objectValidator(name, input);
     if (!given.ok) return given;
     const fields: Record<string, unknown> = {};
-    for (const [field, shape] of Object.entries<Shape<unknown>>(shapes)) {
+    for (const [field, shape] of Object.entries<Validator<unknown>>(shapes)) {
       const read = shape(`${name}.${field}`, given.value[field]);
       if (!read.ok) return read;
       fields[field] = read.value;
@@ -87,7 +91,7 @@ export const ENGINE_STEPS = ['event', 'message', 'tick'] as const;
 
 const region = orNull(wholeNumber(1, 1_000_000_000));
 
-const millis = expecting('milliseconds or a time such as "1.5s"', (input) => {
+const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;
   // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const us = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
@@ -96,24 +100,25 @@ const millis = expecting('milliseconds or a time such as "1.5s"', (input) => {
 
 type Kind = RunCondition['on'];
 
-const CONDITION_FIELDS: { readonly [On in Kind]: Shape<Omit<Extract<RunCondition, { on: On }>, 'on'>> } = {
-  leader: objectOf({ region }),
-  violation: objectOf({}),
-  lag: objectOf({ of: choiceOf(LAGS), aboveMs: millis }),
-  caption: objectOf({}),
-  log: objectOf({ words: someText }),
-  thing: objectOf({ region, process: orNull(someText) }),
-};
+const CONDITION_FIELDS: { readonly [On in Kind]: Validator<Omit<Extract<RunCondition, { on: On }>, 'on'>> } =
+  {
+    leader: objectOf({ region }),
+    violation: objectOf({}),
+    lag: objectOf({ of: choiceOf(LAGS), aboveMs: millis }),
+    caption: objectOf({}),
+    log: objectOf({ words: textValidator }),
+    thing: objectOf({ region, process: orNull(textValidator) }),
+  };
 
 const conditionKind = objectOf({ on: choiceOf(Object.keys(CONDITION_FIELDS) as Kind[]) });
 
-const conditionText = expecting(
+const conditionText = makeValidator(
   'leader, leader region=3, violation, caption, lag checkpoint 500ms or log WORDS',
   (input) => (typeof input === 'string' ? (conditionOf(input) ?? undefined) : undefined),
 );
 
 /** Validates a stop condition, given as text or as an object. */
-export const runCondition: Shape<RunCondition> = (name, input) => {
+export const runCondition: Validator<RunCondition> = (name, input) => {
   if (typeof input !== 'object' || input === null) return conditionText(name, input);
   const kind = conditionKind(name, input);
   if (!kind.ok) return kind;

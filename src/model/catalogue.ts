@@ -1,6 +1,6 @@
-import type { CarriedJob } from './events/ddl.ts';
+import type { ChangefeedDdlFields } from './events/ddl.ts';
 import { LIST_TABLE } from './record-key.ts';
-import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
+import { ACCOUNTS, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { Ts } from './ts.ts';
 
@@ -39,7 +39,7 @@ export interface DdlJob {
 }
 
 /** A DDL job whose row was committed at `ts`. Data rows with the same commit ts are ordered before the job. */
-export interface DoneJob extends DdlJob {
+export interface CommittedDdlJob extends DdlJob {
   readonly ts: Ts;
 }
 
@@ -47,13 +47,13 @@ export interface DoneJob extends DdlJob {
 export interface Catalogue {
   readonly initial: readonly Table[];
   /** The finished DDL jobs, ascending by ts. A multi-table RENAME appears as one job for each table. */
-  readonly jobs: readonly DoneJob[];
+  readonly jobs: readonly CommittedDdlJob[];
 }
 
 /** The catalogue of a scenario without `cluster.tables`: only the accounts table. */
 export const ACCOUNTS_ONLY: Catalogue = { initial: [ACCOUNTS], jobs: [] };
 
-export function qualified(name: string): string {
+export function qualifiedTableName(name: string): string {
   return `bank.${name}`;
 }
 
@@ -62,9 +62,14 @@ export function initialTables(specs: readonly TableSpec[] = []): readonly Table[
   const tables = [ACCOUNTS];
   for (const { name, rows } of specs) {
     const size = rows === undefined ? {} : { rows };
-    if (qualified(name) === ACCOUNTS.name) tables[0] = { ...ACCOUNTS, ...size };
+    if (qualifiedTableName(name) === ACCOUNTS.name) tables[0] = { ...ACCOUNTS, ...size };
     else
-      tables.push({ id: LIST_TABLE + tables.length, name: qualified(name), columns: FIRST_COLUMNS, ...size });
+      tables.push({
+        id: LIST_TABLE + tables.length,
+        name: qualifiedTableName(name),
+        columns: INITIAL_COLUMNS,
+        ...size,
+      });
   }
   return tables;
 }
@@ -78,7 +83,7 @@ export function decodeJob(value: string): DdlJob {
 }
 
 /** Splits a multi-table RENAME into one job for each table, which is how a changefeed executes it (tiflow: cdc/entry/schema_storage.go). */
-export function stepsOf({ more = [], ...first }: DdlJob): readonly DdlJob[] {
+export function singleTableJobs({ more = [], ...first }: DdlJob): readonly DdlJob[] {
   return [first, ...more.map((step, i) => ({ ...first, ...step, version: first.version + 1 + i }))];
 }
 
@@ -89,7 +94,7 @@ export function lastVersionOf({ version, more = [] }: DdlJob): number {
 /** Returns the catalogue with `job` committed at `ts`. Adding the same job again changes nothing. */
 export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
-  const done = stepsOf(job).map((step) => ({
+  const done = singleTableJobs(job).map((step) => ({
     ...step,
     ts,
     after: step.after && { ...step.after, changedTs: ts },
@@ -99,7 +104,7 @@ export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
 
 /** Returns the tables after `job` has run, ascending by id. */
 export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Table[] {
-  if (job.more !== undefined) return stepsOf(job).reduce(tablesAfter, tables);
+  if (job.more !== undefined) return singleTableJobs(job).reduce(tablesAfter, tables);
   const { before, after } = job;
   const others = tables.filter(({ id }) => id !== before?.id);
   return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
@@ -117,7 +122,7 @@ export function tablesAt({ initial, jobs }: Catalogue, ts: number): readonly Tab
 
 /** Returns a table's definition after all DDL jobs up to and including `ts`; null before it is created, and once it is dropped or truncated. */
 export function tableAt({ initial, jobs }: Catalogue, id: number, ts: number): Table | null {
-  const last = jobs.findLast((job) => job.ts <= ts && touches(job, id));
+  const last = jobs.findLast((job) => job.ts <= ts && jobTouchesTable(job, id));
   if (last === undefined) return initial.find((table) => table.id === id) ?? null;
   return last.after?.id === id ? last.after : null;
 }
@@ -138,22 +143,22 @@ export function nameOfSpan(catalogue: Catalogue | undefined, span: string): stri
   return span === `[t${id}_r0, t${id + 1}_r0)` ? table.name : `${table.name} ${span}`;
 }
 
-export function touches({ before, after }: DdlJob, id: number): boolean {
+export function jobTouchesTable({ before, after }: DdlJob, id: number): boolean {
   return before?.id === id || after?.id === id;
 }
 
 /** The job that dropped or truncated the table with this id, if one did. */
-export function endOfTable({ jobs }: Catalogue, id: number): DoneJob | undefined {
+export function jobThatEndedTable({ jobs }: Catalogue, id: number): CommittedDdlJob | undefined {
   return jobs.find(({ before, after }) => before?.id === id && after?.id !== id);
 }
 
 /** True if the job creates a table id, which no span replicates yet (CREATE or TRUNCATE). */
-export function makesTable({ before, after }: DdlJob): boolean {
+export function createsTableId({ before, after }: DdlJob): boolean {
   return after !== null && after.id !== before?.id;
 }
 
 /** True if the operation changes the set of table names, so that every table must wait for it. */
-export function barsAllTables(op: DdlOp): boolean {
+export function isGlobalBarrier(op: DdlOp): boolean {
   return op === 'createTable' || op === 'renameTable';
 }
 
@@ -167,7 +172,7 @@ const VERBS: Readonly<Record<DdlOp, string>> = {
   dropTable: 'DROP TABLE',
 };
 
-export function verbOf(op: DdlOp): string {
+export function ddlVerbOf(op: DdlOp): string {
   return VERBS[op];
 }
 
@@ -186,7 +191,7 @@ export function isJobChangefeed(name: string): boolean {
 }
 
 /** Returns the fields by which trace events identify a DDL job of a changefeed. */
-export function carriedJob(changefeed: string, job: DoneJob): CarriedJob {
+export function changefeedDdlFields(changefeed: string, job: CommittedDdlJob): ChangefeedDdlFields {
   const [verb, table] = nameOfJob(job);
   return { changefeed, version: job.version, verb, table, ts: job.ts };
 }

@@ -54,7 +54,7 @@ export function needsAction({ end }: Pick<Cause, 'end'>): boolean {
 }
 
 /** True if the cause blocks all progress until somebody acts. */
-export function isDeadEnd(cause: Cause | null): boolean {
+export function blocksUntilAction(cause: Cause | null): boolean {
   return cause !== null && needsAction(cause) && cause.end !== 'heal-delay';
 }
 
@@ -68,7 +68,7 @@ export function haveSameRoot(a: Pick<Cause, 'says'>, b: Pick<Cause, 'says'>): bo
 }
 
 /** Returns the innermost link of the given kind in a cause's chain. */
-export function linkOf<K extends ChainLink[0]>({ chain }: Pick<Cause, 'chain'>, kind: K) {
+export function innermostChainLink<K extends ChainLink[0]>({ chain }: Pick<Cause, 'chain'>, kind: K) {
   return chain.findLast((link): link is Extract<ChainLink, readonly [K, ...unknown[]]> => link[0] === kind);
 }
 
@@ -92,7 +92,7 @@ export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): W
 }
 
 /** Describes in one sentence who waits, why, and until what. The sentence has no duration, so it does not change with every frame. */
-export function tellWait({ what, cause, refused }: Wait): WaitStatement {
+export function describeWait({ what, cause, refused }: Wait): WaitStatement {
   if (refused === true && what[0] === 'waiter.writes') return ['wait.refused', what[1], cause.says];
   if (cause.end === 'step') return ['wait.while', what, cause.says];
   return ['wait.because', what, cause.says, [`end.${cause.end}`]];

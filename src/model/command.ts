@@ -1,12 +1,12 @@
-import type { FieldsOf } from './actions/declaration.ts';
-import type { DECLARATIONS } from './actions/index.ts';
+import type { ActionFields } from './actions/declaration.ts';
+import type { ACTION_DECLARATIONS } from './actions/index.ts';
 import type { SimTime } from './time.ts';
 
-export type ActionKind = keyof typeof DECLARATIONS;
+export type ActionKind = keyof typeof ACTION_DECLARATIONS;
 
 /** The action of each kind. Its fields are the parameters that `actions/` declares. */
 export type ActionOf = {
-  readonly [K in ActionKind]: { readonly do: K } & FieldsOf<(typeof DECLARATIONS)[K]['params']>;
+  readonly [K in ActionKind]: { readonly do: K } & ActionFields<(typeof ACTION_DECLARATIONS)[K]['params']>;
 };
 
 /**

@@ -1,15 +1,15 @@
 import type { Table } from './table-row.ts';
 
 /** How much of a SQL database's history a reader has seen: the number of transactions, and a digest of them. */
-export interface Followed {
+export interface SqlHistoryPosition {
   readonly length: number;
   readonly digest: number;
 }
 
-export const NOTHING_FOLLOWED: Followed = { length: 0, digest: 0 };
+export const SQL_HISTORY_START: SqlHistoryPosition = { length: 0, digest: 0 };
 
 /** What a simulated SQL database has executed. */
-export interface Committed extends Followed {
+export interface SqlHistory extends SqlHistoryPosition {
   /** The index of the first of `txns`; 0 if the caller's position is from another run or from a later time. */
   readonly from: number;
   /** The tables that the database started with; only the accounts table if absent. */

@@ -2,33 +2,33 @@ import type { LagPoint } from './journal.ts';
 import type { SimTime } from './time.ts';
 import type { Obstacle } from './waterfall.ts';
 
-export interface CostCause extends Obstacle {
+export interface DisruptionCause extends Obstacle {
   /** When this cause first applied. */
   readonly from: SimTime;
   /** True if something was broken or stopped. Any other cause is a recovery step or ordinary work. */
   readonly isFailure: boolean;
 }
 
-export interface Peak extends LagPoint {
+export interface SpikePeak extends LagPoint {
   /** The normal lag at the time of the peak, for comparison. */
   readonly usualUs: number;
 }
 
 /** An outage of writes or of a reader, or a spike in the lag of a changefeed or view, with what caused it. */
-export interface Cost {
+export interface Disruption {
   readonly of: 'writes' | 'reader' | 'changefeed' | 'view';
   /** The id of the reader, changefeed or view, as in the outcome; '' for writes. */
   readonly id: string;
   readonly from: SimTime;
   readonly to: SimTime;
   /** The highest point of a spike; null for an outage. */
-  readonly peak: Peak | null;
+  readonly peak: SpikePeak | null;
   /** One or two causes, the main one first. */
-  readonly causes: readonly CostCause[];
+  readonly causes: readonly DisruptionCause[];
 }
 
 /** Sorts costs in descending order: lag spikes by their peak, and outages by their length. */
-export function greatestFirst(costs: readonly Cost[]): Cost[] {
-  const sizeOf = ({ peak, from, to }: Cost) => peak?.us ?? to - from;
+export function greatestFirst(costs: readonly Disruption[]): Disruption[] {
+  const sizeOf = ({ peak, from, to }: Disruption) => peak?.us ?? to - from;
   return costs.toSorted((a, b) => sizeOf(b) - sizeOf(a));
 }

@@ -18,24 +18,24 @@ export interface MissingTxn {
 export const WATERMARKS = ['pulled', 'flushed', 'durable', 'applied', 'checkpoint', 'syncpoint'] as const;
 export type Watermark = (typeof WATERMARKS)[number];
 
-export const DRILL_WAYS = ['nothing', 'undo', 'flashback', 'redo', 'switchover'] as const;
-export type DrillWay = (typeof DRILL_WAYS)[number];
+export const DRILL_METHODS = ['nothing', 'undo', 'flashback', 'redo', 'switchover'] as const;
+export type DrillMethod = (typeof DRILL_METHODS)[number];
 
 export type DataLoss = Pick<RecoveryReport, 'rpoMs' | 'lostTxns' | 'tornTxns'>;
 
 /** What a disaster at one moment would lose, as far as that is known without simulating a recovery. */
-export interface Prospect {
+export interface DisasterForecast {
   readonly at: SimTime;
   readonly marks: Readonly<Record<Watermark, Ts>>;
   /** The downstream timestamp (secondary ts) of the newest syncpoint. */
   readonly secondaryTs: Ts;
   /** The data loss for each recovery method; null if the method is unavailable, or if only simulating it can tell. */
-  readonly losses: Readonly<Record<DrillWay, DataLoss | null>>;
+  readonly losses: Readonly<Record<DrillMethod, DataLoss | null>>;
 }
 
 /** The result of one recovery method, simulated to its end on a copy of the run. */
 export interface Rehearsal {
-  readonly way: DrillWay;
+  readonly way: DrillMethod;
   /** The recovery's report; null if the recovery could not start. */
   readonly report: RecoveryReport | null;
   readonly refusal: RefusalStatement | ToolError | null;

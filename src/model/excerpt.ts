@@ -4,7 +4,7 @@ const LEAD = 8;
 const uncut = (text: string): string => text.replace(/…$/, '');
 
 /** True if two texts certainly differ. Either may have been truncated, and then ends in `…`. */
-export function differ(a: string, b: string): boolean {
+export function textsDiffer(a: string, b: string): boolean {
   const isCutFrom = (cut: string, whole: string) => cut.endsWith('…') && whole.startsWith(uncut(cut));
   return a !== b && !isCutFrom(a, b) && !isCutFrom(b, a);
 }
@@ -15,7 +15,7 @@ export function excerpt(text: string, max: number, others: readonly (string | nu
   const letters = Array.from(text);
   if (letters.length <= max) return text;
   const places = others.flatMap((other) => {
-    if (other === null || !differ(text, other)) return [];
+    if (other === null || !textsDiffer(text, other)) return [];
     const theirs = Array.from(other);
     const place = letters.findIndex((letter, i) => letter !== theirs[i]);
     return place < 0 ? letters.length : place;

@@ -6,7 +6,7 @@ import type { EventOf, TraceKind } from './trace.ts';
  *
  * Listing a kind or a field that is already hashed changes the fingerprint of every run that has it.
  */
-export const EXPLANATIONS: {
+export const UNHASHED_TRACE_PARTS: {
   readonly [K in TraceKind]?: 'record' | readonly Exclude<keyof EventOf<K>, 'kind'>[];
 } = {
   'cdc.sent': ['oldValue'],

@@ -1,18 +1,18 @@
-import type { Sketch } from '../base/sketch.ts';
+import type { QuantileSketch } from '../base/sketch.ts';
 import type { RecoveryReport } from './report.ts';
 import { US_PER_MS, US_PER_S } from './time.ts';
 import type { SimTime } from './time.ts';
 
 /** The measurements of one time range of a run, in µs. `engine/figures/` collects them, and {@link FIGURES} derives metrics from them. */
-export interface Stretch {
+export interface RangeMeasurements {
   readonly writes: {
     /** The latencies of the writes that were answered as fast as network distance allows. */
-    readonly quick: Sketch;
+    readonly quick: QuantileSketch;
     /**
      * The latencies of the `quick` writes and of all slower ones, whether answered, failed or pending. A write that failed at once has no
      * latency.
      */
-    readonly latency: Sketch;
+    readonly latency: QuantileSketch;
     readonly answered: number;
     readonly failed: number;
     readonly waiting: number;
@@ -23,7 +23,7 @@ export interface Stretch {
   /** All traffic between zones, from the first answered write to the last. */
   readonly crossZoneBytes: number;
   /** The lag of whichever changefeed is furthest behind at each moment. Measuring stops at a disaster. */
-  readonly lag: Age;
+  readonly lag: LagStats;
   /** The number of etcd sessions that captures lost; null without captures. */
   readonly sessionsLost: number | null;
   /** Metrics of materialized views; null without a streaming cluster. `othersWorstUs` covers the views that no command has slowed or failed. */
@@ -31,26 +31,26 @@ export interface Stretch {
   /** Measurements that only the checks' observers make; null for a copy of a run, which has no observers. */
   readonly observed: {
     readonly operations: { readonly count: number; readonly from: SimTime; readonly to: SimTime };
-    readonly cdc: Sketch;
-    readonly replicaLag: Sketch;
+    readonly cdc: QuantileSketch;
+    readonly replicaLag: QuantileSketch;
     /** The age of the newest state that a recovery could reach. It stops growing at a disaster. */
-    readonly atRisk: Age;
+    readonly atRisk: LagStats;
     /** The data loss of a disaster. Null until a recovery has begun, unless no recovery method is prepared. */
     readonly loss: RecoveryReport | null;
   } | null;
 }
 
 /** Statistics of a lag that grows until its watermark next advances. The median comes from ten samples a second; the other values are exact. */
-export interface Age {
+export interface LagStats {
   readonly presentUs: number | null;
   readonly worstUs: number | null;
   readonly medianUs: number | null;
 }
 
 /** The minimum number of writes for a mean. With fewer, it reflects jitter and heartbeats more than the run. */
-export const WRITES_MIN = 6;
+export const MIN_WRITES_FOR_MEAN = 6;
 
-type Measure<T> = (stretch: Stretch) => T;
+type Measure<T> = (stretch: RangeMeasurements) => T;
 
 const count = <T extends number | null>(of: Measure<T>) => ({ unit: 'count', of }) as const;
 const bytes = (of: Measure<number | null>) => ({ unit: 'bytes', of }) as const;
@@ -81,7 +81,7 @@ export const FIGURES = {
   slowestWriteMs: fromUs(({ writes: { latency } }) => (latency.count === 0 ? null : latency.max)),
   meanWriteMs: fromUs(({ writes }) => writes.latency.mean),
   /** The mean latency of the writes that did not wait. */
-  quickWriteMs: fromUs(({ writes: { quick } }) => (quick.count < WRITES_MIN ? null : quick.mean)),
+  quickWriteMs: fromUs(({ writes: { quick } }) => (quick.count < MIN_WRITES_FOR_MEAN ? null : quick.mean)),
   /** The total time without write service: the length of the union of all gaps. */
   withoutServiceMs: ms(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
   /** The total time during which some write waited, with or without a gap in service. */
@@ -105,7 +105,7 @@ export const FIGURES = {
 
   /** The bytes sent between zones for each answered write. */
   crossZoneBytes: bytes(({ crossZoneBytes, writes: { answered } }) =>
-    answered < WRITES_MIN ? null : crossZoneBytes / answered,
+    answered < MIN_WRITES_FOR_MEAN ? null : crossZoneBytes / answered,
   ),
   /** The median time from a leader's append until a replica in another zone has the entry on disk. */
   replicaLagP50Ms: fromUs(({ observed }) => observed?.replicaLag.quantile(50)),
@@ -118,6 +118,6 @@ export const FIGURES = {
 export type FigureId = keyof typeof FIGURES;
 export type FigureValues = { readonly [Id in FigureId]: ReturnType<(typeof FIGURES)[Id]['of']> };
 
-export function measure(stretch: Stretch): FigureValues {
+export function computeFigures(stretch: RangeMeasurements): FigureValues {
   return Object.fromEntries(Object.entries(FIGURES).map(([id, { of }]) => [id, of(stretch)])) as FigureValues;
 }

@@ -1,5 +1,5 @@
 import { must } from '../base/assert.ts';
-import type { Card, CardEvent, Harm, SentMessage } from './fork.ts';
+import type { EventCard, CardEvent, TimedViolation, SentMessage } from './fork.ts';
 import { US_PER_MS } from './time.ts';
 import type { TraceEvent, TraceRecord } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
@@ -25,7 +25,7 @@ interface CardRecord extends TraceRecord {
 export interface Trace {
   readonly records: readonly CardRecord[];
   /** One card for each marked record. */
-  readonly cards: readonly Card[];
+  readonly cards: readonly EventCard[];
 }
 
 /**
@@ -33,7 +33,7 @@ export interface Trace {
  * rule's step. The process `-` is the simulator itself. By default, a record's queue item is its line number, from 1.
  */
 export function traceOf(text: string): Trace {
-  const cards: Card[] = [];
+  const cards: EventCard[] = [];
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const records = lines.map((line, n): CardRecord => {
     const [, mark, time, item = n + 1, process = '', rest = ''] = must(
@@ -47,13 +47,17 @@ export function traceOf(text: string): Trace {
   return { records, cards };
 }
 
-export function cardOf(time: number, process: string, more: Partial<Card> = {}): Card {
+export function cardOf(time: number, process: string, more: Partial<EventCard> = {}): EventCard {
   const plain = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
   return { at: ms(time), process, ...plain, ...more };
 }
 
 /** A violation whose statement has only the leading parameters that a test needs. */
-export function violationOf(time: number, id: ViolationStatement[0], ...parameters: unknown[]): Harm {
+export function violationOf(
+  time: number,
+  id: ViolationStatement[0],
+  ...parameters: unknown[]
+): TimedViolation {
   const says: readonly unknown[] = [id, ...parameters];
   return { at: ms(time), check: id.slice(0, id.indexOf('.')), says: says as ViolationStatement };
 }

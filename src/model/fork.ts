@@ -1,11 +1,11 @@
-import type { History } from './history.ts';
+import type { RaceHistory } from './history.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
 
 /** A violation of a check, with the time at which it happened. */
-export interface Harm {
+export interface TimedViolation {
   readonly at: SimTime;
   readonly check: string;
   readonly says: ViolationStatement;
@@ -118,7 +118,7 @@ export interface SentMessage {
 }
 
 /** One card of "Why it broke": the events of one process at one moment. */
-export interface Card {
+export interface EventCard {
   readonly at: SimTime;
   /** The process of the card's events; empty for a fault that affects no single process. */
   readonly process: ProcessId;
@@ -134,7 +134,7 @@ export interface Card {
 }
 
 /** Messages that lead from one card to a later one. `from` and `to` are indexes of cards. */
-export interface Arrow {
+export interface CardArrow {
   readonly from: number;
   readonly to: number;
   readonly messages: readonly SentMessage[];
@@ -143,8 +143,8 @@ export interface Arrow {
 /** Why a run without a rule failed: one history, and its two endings. */
 export interface Fork {
   /** The cards, in the order of the run. At most one is the rule's step, and none is if no step was confirmed. */
-  readonly cards: readonly Card[];
-  readonly arrows: readonly Arrow[];
+  readonly cards: readonly EventCard[];
+  readonly arrows: readonly CardArrow[];
   /**
    * The commands needed for the violation, as indexes in the document: `all` of them, and the `commands` that no card shows. If `isProved`
    * is false, the search hit its limit, and these are only the commands that it has not ruled out.
@@ -155,11 +155,11 @@ export interface Fork {
     readonly isProved: boolean;
   };
   /** The operations that raced; null unless the failure is a race. */
-  readonly history: History | null;
+  readonly history: RaceHistory | null;
   /** The violation that the cards lead to. The violation in the headline is the same or a later one. */
-  readonly origin: Harm;
+  readonly origin: TimedViolation;
   /** The cards of the other ending, in which the rule holds from its step on. */
-  readonly instead: readonly Card[];
+  readonly instead: readonly EventCard[];
   /**
    * How the run ends if the rule holds from its step on, or from the start if there is no step. `spared`: only other checks still fail.
    * `later`: the same check fails, but later.
@@ -170,22 +170,22 @@ export interface Fork {
 /** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
 export interface RuleVerdict {
   /** The run's first violation, or else its first finding of damage; null if it has neither, or if the rule was given. */
-  readonly first: Harm | null;
+  readonly first: TimedViolation | null;
   /** The rule that prevents the `first` violation; null if none of `tried` does. */
   readonly rule: string | null;
   /** The first violation of each check that still fails with `rule` switched on. */
-  readonly remaining: readonly Harm[];
+  readonly remaining: readonly TimedViolation[];
   readonly tried: readonly string[];
   /** The number of disabled rules that were not tried, because the search hit its limit. */
   readonly untried: number;
   /** The rules that prevent the violation together, if no single rule does. */
   readonly together?: readonly string[];
   /** If `first` is damage, the first finding of each check. The run's trace has no record of these. */
-  readonly forfeited?: readonly Harm[];
+  readonly forfeited?: readonly TimedViolation[];
 }
 
 /** How much later the same violation may occur in a slightly different run. */
-export const GRACE_US = 1_000_000;
+export const VIOLATION_GRACE_US = 1_000_000;
 
 /** A message that takes longer than this counts as slow, and becomes part of the explanation of a violation. */
 const SLOW_US = 100_000;

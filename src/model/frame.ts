@@ -27,11 +27,11 @@ import type { Ts } from './ts.ts';
 import type { TransactionsRow } from './txn.ts';
 import type { Caveat } from './verdict.ts';
 import type { FaultStatement } from './words/faults.ts';
-import type { Held } from './words/held.ts';
+import type { HoldReason } from './words/held.ts';
 import type { OperatorStatement } from './words/operators.ts';
 import type { WorkloadStatement } from './words/workloads.ts';
 import type { StreamRow } from './streaming/rows.ts';
-import type { RoundRow, TimerRow } from './waits.ts';
+import type { QuorumRoundRow, TimerRow } from './waits.ts';
 import type { ReadsRow } from './read-rows.ts';
 
 /**
@@ -92,7 +92,7 @@ export interface Frame {
   readonly faults: readonly FaultRow[];
   /** The upstream cluster's running timers and quorum rounds. Both lists are capped, and keep the oldest waits. */
   readonly timers: readonly TimerRow[];
-  readonly rounds: readonly RoundRow[];
+  readonly rounds: readonly QuorumRoundRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
   /** How log entries travel between upstream stores; null before the first one, and with more than twelve stores. */
@@ -221,7 +221,7 @@ export interface RegionRow {
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
   /** What holds the Region's resolved ts back, according to its leader's store; null if the store reports nothing. */
-  readonly heldBy: Held | null;
+  readonly heldBy: HoldReason | null;
   /** True if the Region's resolved ts is late, or missing while its changefeed waits. The first 32 such Regions also have a `cause`. */
   readonly isLate?: true;
   readonly cause?: Cause;
@@ -388,7 +388,7 @@ export interface ChangefeedRow {
   /** The changefeed's pending schema changes; absent in a scenario without tables. */
   readonly ddl?: DdlRow;
   /** What holds the slowest span back, as last reported to the owner, outermost first. The cause of a lag is in `outcome.delivery`. */
-  readonly heldBy: readonly Held[];
+  readonly heldBy: readonly HoldReason[];
 }
 
 /** The schema changes that the owner knows of and is not done with. */

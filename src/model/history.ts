@@ -4,7 +4,7 @@ import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 
 /**
- * The states that a race diagram (`History`) draws as bars, each with the event that begins it. A lease has no trace record, so a probe
+ * The states that a race diagram (`RaceHistory`) draws as bars, each with the event that begins it. A lease has no trace record, so a probe
  * reports it.
  */
 export interface StateEvents {
@@ -38,7 +38,7 @@ export interface StateEvents {
 
 export type StateId = keyof StateEvents;
 
-export interface BarOf<State extends StateId> {
+export interface StateBarOf<State extends StateId> {
   readonly state: State;
   readonly event: StateEvents[State];
   /** The process in whose lane the bar is drawn; empty for a fault that affects no single process. */
@@ -51,9 +51,9 @@ export interface BarOf<State extends StateId> {
 }
 
 /** A bar in a race diagram: one state of one process, for as long as it lasts. */
-export type Bar = { readonly [State in StateId]: BarOf<State> }[StateId];
+export type StateBar = { readonly [State in StateId]: StateBarOf<State> }[StateId];
 
-export interface Flight extends SentMessage {
+export interface HistoryMessage extends SentMessage {
   /** For a Raft batch, the types of its messages for the Regions that the violation affects. */
   readonly types: readonly string[];
 }
@@ -68,7 +68,7 @@ export interface Overlap {
 export type MarkEvent = CardEvent | EventOf<'client.failed'>;
 
 /** One difference that the rule makes from its step on. Bars and cards are referred to by index. */
-export type Difference =
+export type RuleDifference =
   /** An event that happens only with the rule: one from `Fork.instead`, or a different answer to the affected request. */
   | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: MarkEvent }
   | { readonly is: 'no-event'; readonly card: number }
@@ -77,12 +77,12 @@ export type Difference =
   | { readonly is: 'no-bar'; readonly bar: number };
 
 /** The diagram of a race: states and messages of processes, over the period of a fork's cards. */
-export interface History {
+export interface RaceHistory {
   readonly lanes: readonly ProcessId[];
-  readonly bars: readonly Bar[];
-  readonly flights: readonly Flight[];
+  readonly bars: readonly StateBar[];
+  readonly flights: readonly HistoryMessage[];
   readonly overlaps: readonly Overlap[];
-  readonly differences: readonly Difference[];
+  readonly differences: readonly RuleDifference[];
   /** The key that the violation affects; '' if there is none. */
   readonly key: string;
 }

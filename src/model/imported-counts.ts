@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
-import type { RestStatement } from './words/rests.ts';
+import type { PdIdleReason } from './words/rests.ts';
 
 /**
  * Counts of an imported cluster at the last sample, scaled to the real cluster: a simulated Region counts for all the Regions that it
@@ -21,7 +21,7 @@ export interface ImportedCounts {
   /** When `done` last changed. */
   readonly doneAt: SimTime;
   /** Why PD cannot continue the rehearsed change; null while it can. */
-  readonly obstacle: RestStatement | null;
+  readonly obstacle: PdIdleReason | null;
 }
 
 /** The counts of stopped Regions and finished steps in an imported cluster, valid from `at` until the next point. */

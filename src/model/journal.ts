@@ -1,4 +1,4 @@
-import type { Cost } from './cost.ts';
+import type { Disruption } from './cost.ts';
 import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
@@ -6,7 +6,7 @@ import type { ReaderHistory } from './read-rows.ts';
 import type { FigureValues } from './figure-table.ts';
 
 /** The latency above which a write within one city counts as having waited for something. */
-export const WAITS_US = 50_000;
+export const WAIT_THRESHOLD_US = 50_000;
 
 /** One write of a client, from its request to its answer. A transaction counts as one write. */
 export interface WriteRow {
@@ -65,7 +65,7 @@ export function lagAt({ at, ageUs }: Pick<Checkpoint, 'at' | 'ageUs'>, now: SimT
 }
 
 /** A row that a capture has written to its target. */
-export interface CopyRow {
+export interface ReplicatedRow {
   readonly at: SimTime;
   readonly process: ProcessId;
   readonly key: string;
@@ -74,7 +74,7 @@ export interface CopyRow {
 /** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
 export interface JournalWindow {
   readonly to: SimTime;
-  /** The latency above which a write counts as having waited: `WAITS_US` plus this run's network distances. */
+  /** The latency above which a write counts as having waited: `WAIT_THRESHOLD_US` plus this run's network distances. */
   readonly waitsUs: number;
   /** The writes, in request order. For a busy run this is a sample, which favours writes that waited. */
   readonly writes: readonly WriteRow[];
@@ -88,8 +88,8 @@ export interface JournalWindow {
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];
   /** Outages and spikes of lag, with their causes. */
-  readonly costs: readonly Cost[];
-  readonly copies: readonly CopyRow[];
+  readonly costs: readonly Disruption[];
+  readonly copies: readonly ReplicatedRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];
   /** The history of each reader; absent in a scenario without readers. */
@@ -126,4 +126,4 @@ export interface RaftMessageContent {
 }
 
 /** Identifies one Raft message within a batch. */
-export type MessageName = Pick<RaftMessageRow, 'seq' | 'region' | 'label'>;
+export type RaftMessageRef = Pick<RaftMessageRow, 'seq' | 'region' | 'label'>;

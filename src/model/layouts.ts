@@ -72,7 +72,7 @@ export interface FailureRun {
 }
 
 /** The result of running a layout without a failure, with clients in one zone. Its metrics are null if no write was answered. */
-export interface RestRun {
+export interface HealthyRun {
   readonly is: 'rest';
   readonly violated: readonly string[];
   readonly writeMs: number | null;
@@ -93,10 +93,10 @@ export interface ReadsRun {
   readonly cities: Readonly<Record<string, CityReads>>;
 }
 
-export type LayoutRun = FailureRun | RestRun | ReadsRun;
+export type LayoutRun = FailureRun | HealthyRun | ReadsRun;
 
 /** The least and the greatest value of a metric over all seeds. */
-export interface Range {
+export interface SeedMinMax {
   readonly min: number;
   readonly max: number;
 }

@@ -22,7 +22,7 @@ const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
  * Names the processes in a text as the stage does: `store 3`, `capture A`, and `capture A #2` after a restart. Quoted text is left alone,
  * since it may be a key or value that a visitor typed.
  */
-export function withStageNames(words: string): string {
+export function withDisplayNames(words: string): string {
   return words
     .split(QUOTED)
     .map((part, i) => (i % 2 === 0 ? renamed(part) : part))

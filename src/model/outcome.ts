@@ -213,7 +213,7 @@ export interface Delivery {
   /** The number of acknowledged changes that will never be delivered. */
   readonly lost: number;
   /** The server that a changefeed writes to; null for a view and for a blackhole. */
-  readonly target: ProcessId | typeof SECOND_CLUSTER | null;
+  readonly target: ProcessId | typeof DOWNSTREAM_TARGET | null;
   /** Since when the changefeed or view has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
   readonly sinceMs: number | null;
   readonly why: DeliveryReason | CauseStatement | null;
@@ -223,7 +223,7 @@ export interface Delivery {
   readonly restarts: number;
 }
 
-export const SECOND_CLUSTER = 'second-cluster';
+export const DOWNSTREAM_TARGET = 'second-cluster';
 
 /** True if a changefeed or view should be delivering, but is not. */
 export function isStuck({ state }: Pick<Delivery, 'state'>): boolean {
@@ -241,7 +241,7 @@ export function isLockWait({ lockedKey }: Gap): boolean {
 }
 
 /** How long a gap lasted, or has lasted by `atMs`. */
-export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
+export function gapLengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
   return (untilMs ?? atMs) - fromMs;
 }
 
@@ -277,17 +277,17 @@ export interface Effect {
 const READER_FIGURES = ['readGap', 'failedReads', 'missedReads', 'readLatency', 'readBytes'] as const;
 export type ReaderFigure = (typeof READER_FIGURES)[number];
 
-export function isOfReader(effect: Effect): effect is Effect & { readonly figure: ReaderFigure } {
+export function isReaderEffect(effect: Effect): effect is Effect & { readonly figure: ReaderFigure } {
   return READER_FIGURES.some((figure) => figure === effect.figure);
 }
 
 /** True if the effect is taken from the first pair of runs alone, whatever the other pairs show. */
-export function isOfFirstPair({ figure }: Effect): boolean {
+export function usesFirstPairOnly({ figure }: Effect): boolean {
   return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
 /** The number of pairs of runs in which a difference must occur, always in the same direction, to count as an effect. */
-export const PAIRS = 3;
+export const PAIRS_TO_CONFIRM = 3;
 
 /** Cross-zone traffic differs if it changes by more than this share. */
-export const TRAFFIC_SHARE = 0.15;
+export const TRAFFIC_CHANGE_MIN = 0.15;

@@ -39,7 +39,7 @@ export interface RaftideApi {
     goal: Condition | number,
   ): Promise<Result<Moment & { readonly met: string; readonly effects?: readonly Effect[] }>>;
   /** Changes how the run is shown, for this visit only. */
-  show(wanted: Showing): Promise<Result<true>>;
+  show(wanted: ShowOptions): Promise<Result<true>>;
   /** Where the playhead is. */
   moment(): Promise<Moment>;
   /** The sentence on the page, as plain text. */
@@ -82,7 +82,7 @@ export interface RaftideApi {
 }
 
 /** Display options for `show`. An omitted option stays unchanged. */
-export interface Showing {
+export interface ShowOptions {
   /** `instruments` opens the dock, and `story` closes it. */
   readonly look?: 'story' | 'instruments' | 'lesson';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
@@ -137,19 +137,19 @@ export type WordedFrame = Omit<
 > & {
   readonly streams: readonly (Omit<StreamRow, 'views' | 'answer'> & {
     readonly views: readonly (Omit<ViewRow, 'heldBy'> & { readonly heldBy: string })[];
-    readonly answer: Worded<SqlAnswer> | null;
+    readonly answer: WithEnglishText<SqlAnswer> | null;
   })[];
   readonly regions: readonly (Omit<RegionRow, 'heldBy'> & { readonly heldBy: string })[];
   readonly changefeeds: readonly (Omit<ChangefeedRow, 'heldBy'> & {
     readonly heldBy: string;
     readonly blame: readonly string[];
   })[];
-  readonly workloads: readonly Worded<WorkloadRow>[];
-  readonly faults: readonly Worded<FaultRow>[];
+  readonly workloads: readonly WithEnglishText<WorkloadRow>[];
+  readonly faults: readonly WithEnglishText<FaultRow>[];
   readonly pd: readonly (Omit<PdRow, 'operators'> & { readonly operators: readonly string[] })[];
 };
 
-export type Worded<Row> = Omit<Row, 'says'> & { readonly words: string };
+export type WithEnglishText<Row> = Omit<Row, 'says'> & { readonly words: string };
 
 /** An inspection as scripts receive it. Each offered action also has its `command`, the text that `do` accepts. */
 export type WrittenInspection = Omit<Inspection<string>, 'actions'> & {

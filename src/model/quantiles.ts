@@ -1,4 +1,4 @@
-import type { Sketch } from '../base/sketch.ts';
+import type { QuantileSketch } from '../base/sketch.ts';
 import { US_PER_MS } from './time.ts';
 
 export interface Quantiles {
@@ -10,7 +10,7 @@ export interface Quantiles {
 }
 
 /** Returns the quantiles, in ms, of a sketch of microseconds; null if the sketch is empty. */
-export function quantilesOf(sketch: Sketch): Quantiles | null {
+export function quantilesOf(sketch: QuantileSketch): Quantiles | null {
   const ms = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
   if (sketch.count === 0) return null;
   return { count: sketch.count, p50Ms: ms(50), p95Ms: ms(95), p99Ms: ms(99), maxMs: sketch.max / US_PER_MS };

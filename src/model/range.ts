@@ -1,4 +1,4 @@
-import type { Scope } from './streaming/spec.ts';
+import type { CommitScope } from './streaming/spec.ts';
 import type { SimTime } from './time.ts';
 
 /** A range of simulated time. Both ends are included. */
@@ -46,7 +46,7 @@ export interface RangeFigures extends TimeRange {
   /** For each streaming cluster, the median over its views of their worst age, and the worst age of any. */
   readonly streams: readonly {
     readonly id: string;
-    readonly scope: Scope;
+    readonly scope: CommitScope;
     readonly medianAgeMs: number | null;
     readonly worstAgeMs: number | null;
   }[];

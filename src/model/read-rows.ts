@@ -1,11 +1,11 @@
 import type { Cause } from './cause.ts';
 import type { ProcessId, RegionId, StoreId, ZoneId } from './ids.ts';
 import type { LagPoint } from './journal.ts';
-import type { ReadPolicy, ReadWay } from './reads.ts';
+import type { ReadPolicy, ReadMethod } from './reads.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { Failure } from './words/clients.ts';
-import type { Held } from './words/held.ts';
+import type { HoldReason } from './words/held.ts';
 import type { KeyRange } from './region.ts';
 
 /** The part of a frame that describes readers and safe timestamps. */
@@ -51,7 +51,7 @@ export interface ReadRow {
   readonly refusedBy: StoreId;
   readonly isOfPast: boolean;
   /** How the read was served; null until it is. */
-  readonly way: ReadWay | null;
+  readonly way: ReadMethod | null;
   /** The size of the answer, in bytes. */
   readonly bytes: number;
   /** The age of the read's timestamp when the read was answered. */
@@ -66,7 +66,7 @@ export interface SafeTsRow {
   /** The replica's safe ts; TS_ZERO while it has none. */
   readonly ts: Ts;
   /** What holds the safe ts back, according to the stores; null while it keeps up. */
-  readonly heldBy: Held | null;
+  readonly heldBy: HoldReason | null;
   /** Why the safe ts has missed its rounds; null while it keeps up, and before its first round. */
   readonly cause: Cause | null;
 }
@@ -93,6 +93,9 @@ export function silentAfterUs(waitsUs: number): number {
   return Math.max(250_000, waitsUs);
 }
 
-export function readsIn({ firstKey, lastKey }: ReaderRow, { startKey, endKey }: KeyRange): boolean {
+export function readerOverlapsRange(
+  { firstKey, lastKey }: ReaderRow,
+  { startKey, endKey }: KeyRange,
+): boolean {
   return startKey <= lastKey && (endKey === '' || firstKey < endKey);
 }

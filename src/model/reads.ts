@@ -2,7 +2,7 @@ import type { ProcessId, ZoneId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
 
 /** How a store served a read: as leader, under its lease or after a read index, as a follower, or alone below its safe ts. */
-export type ReadWay = 'lease' | 'readIndex' | 'follower' | 'stale';
+export type ReadMethod = 'lease' | 'readIndex' | 'follower' | 'stale';
 
 /** The values of `tidb_replica_read`, except `closest-adaptive`. */
 export const REPLICA_READS = [
@@ -50,7 +50,7 @@ export interface ReaderReport {
   /** The age of the reads' timestamps when they were answered. */
   readonly staleness: Quantiles | null;
   /** The number of keys read, by how they were served. */
-  readonly served: Readonly<Record<ReadWay, number>>;
+  readonly served: Readonly<Record<ReadMethod, number>>;
   /** The number of keys of stale reads that fell back to another kind of read. */
   readonly fallbacks: number;
   /** The reader's cross-zone bytes: its requests, their answers, and the read index messages that followers exchanged for them. */

@@ -2,12 +2,12 @@ import type { ChangefeedId, ProcessId } from './ids.ts';
 import type { Ts } from './ts.ts';
 
 /** The recovery methods that bring a downstream cluster to a state that upstream once had, after upstream is lost. */
-export const RECOVERY_WAYS = ['undo', 'redo', 'flashback'] as const;
-export type RecoveryWay = (typeof RECOVERY_WAYS)[number];
+export const RECOVERY_METHODS = ['undo', 'redo', 'flashback'] as const;
+export type RecoveryMethod = (typeof RECOVERY_METHODS)[number];
 
 /** The recovery methods that end with a claim that the downstream cluster equals upstream at some timestamp. */
-export type ClaimingWay = RecoveryWay | 'switchover';
-export type ToolName = RecoveryWay | 'backup' | 'restore';
+export type PointInTimeMethod = RecoveryMethod | 'switchover';
+export type RecoveryToolName = RecoveryMethod | 'backup' | 'restore';
 
 /** How an undo recovery writes. `collapse`: each key once. `reverse`: each transaction is undone, the newest first. */
 export const UNDO_MODES = ['collapse', 'reverse'] as const;
@@ -34,7 +34,7 @@ export type RecoveryPhase =
 export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
 
 /** How a changefeed prepares for a disaster. */
-export interface Precautions {
+export interface DisasterRecoverySpec {
   /**
    * The time between syncpoints. At each, the downstream cluster equals upstream, and a row there records the two timestamps
    * (TiCDC: `sync-point-interval`). TiCDC refuses less than 30 s, and its default is 10 min. Absent: no syncpoints.
@@ -54,12 +54,12 @@ export interface Precautions {
   readonly redo?: RedoSpec;
 }
 
-export function hasPrecautions({ syncpointIntervalUs, redo }: Precautions): boolean {
+export function hasSyncpointsOrRedo({ syncpointIntervalUs, redo }: DisasterRecoverySpec): boolean {
   return syncpointIntervalUs !== undefined || redo !== undefined;
 }
 
 /** Returns the id of the reverse changefeed, which replicates from the downstream cluster to the upstream one. */
-export function reversedId(changefeed: ChangefeedId): ChangefeedId {
+export function reverseChangefeedId(changefeed: ChangefeedId): ChangefeedId {
   return `${changefeed}-back`;
 }
 
@@ -67,11 +67,13 @@ export function reversedId(changefeed: ChangefeedId): ChangefeedId {
 export function changefeedIds(
   changefeeds: readonly { readonly id: ChangefeedId; readonly bdrMode?: boolean }[],
 ): Set<ChangefeedId> {
-  return new Set(changefeeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reversedId(id)] : id)));
+  return new Set(
+    changefeeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reverseChangefeedId(id)] : id)),
+  );
 }
 
 /** The number of newest syncpoints that a flashback may return to. The checks keep history for these. */
-export const POINTS_IN_REACH = 8;
+export const FLASHBACK_SYNCPOINTS_MAX = 8;
 
 /** The upstream and downstream timestamps that a syncpoint records in the downstream cluster. */
 export interface SyncpointPair {
@@ -118,7 +120,7 @@ export const REDO_STORE: ProcessId = 's3';
  * Returns the folder that `s3://bucket/prefix` names in the object store; null for any other text. URL parameters are refused, since they
  * carry secrets.
  */
-export function folderOf(storage: string): string | null {
+export function storageFolderOf(storage: string): string | null {
   const path = /^s3:\/\/([\w.-]+(?:\/[\w.-]+)*)\/?$/.exec(storage)?.[1];
   return path === undefined ? null : `${path}/`;
 }

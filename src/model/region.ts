@@ -92,7 +92,7 @@ export function hasQuorum(region: Region, agrees: (peer: Peer) => boolean): bool
 }
 
 /** Returns the smallest key range that covers both `a` and `b`. */
-export function hullOf(a: KeyRange, b: KeyRange): KeyRange {
+export function coveringRange(a: KeyRange, b: KeyRange): KeyRange {
   return {
     startKey: a.startKey < b.startKey ? a.startKey : b.startKey,
     endKey: endsBefore(a, b) ? b.endKey : a.endKey,

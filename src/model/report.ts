@@ -1,7 +1,7 @@
 import type { Outcome } from './outcome.ts';
 import type { Quantiles } from './quantiles.ts';
 import type { ReaderReport } from './reads.ts';
-import type { ClaimingWay } from './recovery.ts';
+import type { PointInTimeMethod } from './recovery.ts';
 import type { RehearsalProgress, RehearsalSpec } from './rehearsal.ts';
 import type { Ts } from './ts.ts';
 import type { StreamReport } from './streaming/rows.ts';
@@ -120,7 +120,7 @@ export interface DamageReport extends CaveatReport {
 
 export interface RecoveryReport {
   /** The recovery method; null if no recovery was attempted. */
-  readonly way: ClaimingWay | 'restore' | null;
+  readonly way: PointInTimeMethod | 'restore' | null;
   /** When the disaster happened; for a switchover, when writes were told to stop. */
   readonly disasterAtMs: number;
   /** The upstream timestamp whose state the downstream cluster claims to have. A restored backup makes no such claim. */

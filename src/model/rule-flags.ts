@@ -15,12 +15,12 @@ export function ruleFlags<Table extends RuleTable>(
   const flags: Record<string, unknown> = { ...table };
   for (const [name, id] of Object.entries(table))
     flags[name] = (extra.includes(id) ? extraRuleOn : ruleOn)(rules, id);
-  followSwitch(flags, rules, table);
+  bindFlagsToSwitch(flags, rules, table);
   return flags as RuleFlags<Table>;
 }
 
 /** If the run has a switch for a rule of the table, its flag consults the switch at every read. */
-export function followSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
+export function bindFlagsToSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
   if (live === undefined) return;
   for (const [name, id] of Object.entries(table))
     if (id === live.rule) Object.defineProperty(flags, name, { get: () => live.consult() });

@@ -1,10 +1,10 @@
 import { must } from '../base/assert.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { lastVersionOf, qualified, tablesAfter } from './catalogue.ts';
+import { lastVersionOf, qualifiedTableName, tablesAfter } from './catalogue.ts';
 import type { DdlJob, DdlOp } from './catalogue.ts';
 import { JOB_TABLE, LIST_TABLE } from './record-key.ts';
-import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
+import { ACCOUNTS, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
@@ -73,12 +73,12 @@ export function planJob(schema: Schema, request: DdlRequest): Result<DdlJob, Ref
 
 function planStep(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
   const { op, column } = request;
-  const name = qualified(request.table);
+  const name = qualifiedTableName(request.table);
   const before = schema.tables.find((table) => table.name === name) ?? null;
   if (op === 'createTable' && before !== null) return fail(['no.table-twice', name]);
   if (op !== 'createTable' && before === null)
     return fail(['no.table', name, schema.tables.map((table) => table.name).join(', ')]);
-  const after = changed(before ?? { id: 0, name, columns: FIRST_COLUMNS }, request, schema);
+  const after = changed(before ?? { id: 0, name, columns: INITIAL_COLUMNS }, request, schema);
   if (!after.ok) return after;
   return ok({
     version: schema.version + 1,
@@ -95,7 +95,7 @@ function changed(table: Table, request: DdlRequest, schema: Schema): Result<Tabl
   if (table.id === ACCOUNTS.id) return fail(['no.accounts-needed']);
   if (op === 'dropTable') return ok(null);
   if (op === 'renameTable') {
-    const name = qualified(to);
+    const name = qualifiedTableName(to);
     return schema.tables.some((other) => other.name === name)
       ? fail(['no.table-twice', name])
       : ok({ ...table, name });

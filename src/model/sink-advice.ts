@@ -1,17 +1,17 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { goBool, goDurationUs, readParameters } from './sink-parameters.ts';
-import type { Parameters } from './sink-parameters.ts';
+import type { UriParameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
 import type { SinkKind, SinkSpec } from './sink-uri.ts';
 
 /** Finds the flaws of a sink URI that `parseSinkUri` lets pass, because saved runs have such URIs and must still open. */
 
-function parametersOf(uri: string): Parameters {
+function parametersOf(uri: string): UriParameters {
   return readParameters(/\?([^#]*)/.exec(uri)?.[1] ?? '');
 }
 
 /** Returns why the real product refuses a sink URI, or null. A new action with that URI is refused, and a document gets a warning. */
-export function whyRefused(uri: string): string | null {
+export function whySinkUriRefused(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;
   const given = parametersOf(uri);
@@ -59,7 +59,7 @@ export function withSinkParameter(uri: string, name: string, value: string): Res
   const index = pairs.findLastIndex((pair) => pair.toLowerCase().startsWith(`${name}=`));
   pairs[index < 0 ? pairs.length : index] = `${name}=${value}`;
   const changed = `${address}?${pairs.join('&')}`;
-  const refusal = whyRefused(changed);
+  const refusal = whySinkUriRefused(changed);
   return refusal === null ? ok(changed) : fail(refusal);
 }
 

@@ -2,9 +2,9 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 
 /** The query parameters of a sink URI, by name. */
-export type Parameters = ReadonlyMap<string, string>;
+export type UriParameters = ReadonlyMap<string, string>;
 
-export const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
+export const HOST_PATTERN = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
 /** Parses a boolean as Go's `strconv.ParseBool` does; null for any other text. */
 export function goBool(text: string): boolean | null {
@@ -12,7 +12,7 @@ export function goBool(text: string): boolean | null {
   return /^(?:0|f|F|false|False|FALSE)$/.test(text) ? false : null;
 }
 
-export function readParameters(query: string): Parameters {
+export function readParameters(query: string): UriParameters {
   const all = new Map<string, string>();
   for (const pair of query.split('&')) {
     const [name = '', value = ''] = pair.split('=');
@@ -24,8 +24,8 @@ export function readParameters(query: string): Parameters {
   return all;
 }
 
-export function wholeOf(
-  given: Parameters,
+export function wholeParameterOf(
+  given: UriParameters,
   name: string,
   standard: number,
   min: number,

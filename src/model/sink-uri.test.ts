@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ignoredParameters, whyRefused } from './sink-advice.ts';
+import { ignoredParameters, whySinkUriRefused } from './sink-advice.ts';
 import { goDurationUs } from './sink-parameters.ts';
 import { parseSinkUri, writesToTikv } from './sink-uri.ts';
 
@@ -115,7 +115,7 @@ test.each([
   ['kafka://q/t?protocol=canal-json&enable-tidb-extension=yes', 'expected true or false'],
   ['s3://b?protocol=csv&transaction-atomicity=global', 'global level atomicity is not supported'],
 ])('a new action is refused for %s', (uri, words) => {
-  expect(whyRefused(uri)).toContain(words);
+  expect(whySinkUriRefused(uri)).toContain(words);
 });
 
 test.each([

@@ -2,10 +2,10 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
 import { SECRET_REFUSED, withoutSecrets } from './secrets.ts';
-import { goBool, goDurationUs, HOST, readParameters, wholeOf } from './sink-parameters.ts';
-import type { Parameters } from './sink-parameters.ts';
+import { goBool, goDurationUs, HOST_PATTERN, readParameters, wholeParameterOf } from './sink-parameters.ts';
+import type { UriParameters } from './sink-parameters.ts';
 import type { ProcessKind } from './servers.ts';
-import { sqlOf } from './sql-target.ts';
+import { parseSqlTarget } from './sql-target.ts';
 import type { SqlTarget } from './sql-target.ts';
 import { US_PER_S } from './time.ts';
 
@@ -57,7 +57,7 @@ interface UriParts {
   readonly scheme: string;
   readonly host: string;
   readonly path: string;
-  readonly parameters: Parameters;
+  readonly parameters: UriParameters;
 }
 
 interface SinkTraits {
@@ -146,14 +146,14 @@ export function parseSinkUri(uri: string): Result<SinkSpec> {
 }
 
 function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
-  if (scheme === 'mysql') return sqlOf('mysql', host, parameters, TAKEN);
+  if (scheme === 'mysql') return parseSqlTarget('mysql', host, parameters, TAKEN);
   // `tidb://` without a host means the run's downstream cluster, to which `tikv://` also writes transactions.
-  return host === '' ? ok({ kind: 'tikv' }) : sqlOf('tidb', host, parameters, TAKEN);
+  return host === '' ? ok({ kind: 'tikv' }) : parseSqlTarget('tidb', host, parameters, TAKEN);
 }
 
 function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> {
   const topic = path.replaceAll(/^\/+|\/+$/g, '');
-  const server = HOST.exec(host.split(',')[0] ?? '')?.[1];
+  const server = HOST_PATTERN.exec(host.split(',')[0] ?? '')?.[1];
   if (server !== undefined && TAKEN.test(server))
     return fail(`expected a broker such as kafka-1:9092; ${server} is a name of Raftide's own servers`);
   if (server === undefined)
@@ -166,11 +166,11 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   const dispatcher = given.get('partition') ?? 'table';
   if (dispatcher !== 'table' && dispatcher !== 'index-value' && dispatcher !== 'ts')
     return fail(`partition: expected table, index-value or ts, got ${JSON.stringify(dispatcher)}`);
-  const partitions = wholeOf(given, 'partition-num', 3, 1, 64);
+  const partitions = wholeParameterOf(given, 'partition-num', 3, 1, 64);
   if (!partitions.ok) return partitions;
-  const messageBytesMax = wholeOf(given, 'max-message-bytes', 10 * MIB, 1, 2_048 * MIB);
+  const messageBytesMax = wholeParameterOf(given, 'max-message-bytes', 10 * MIB, 1, 2_048 * MIB);
   if (!messageBytesMax.ok) return messageBytesMax;
-  const batchMax = wholeOf(given, 'max-batch-size', 16, 1, 1_000);
+  const batchMax = wholeParameterOf(given, 'max-batch-size', 16, 1, 1_000);
   if (!batchMax.ok) return batchMax;
   return ok({
     kind: 'kafka',
@@ -202,7 +202,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   if (protocol !== 'canal-json' && protocol !== 'csv')
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
   // A value out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval that is not
-  // a duration: it keeps the default, and `whyRefused` in sink-advice.ts refuses it in a new action.
+  // a duration: it keeps the default, and `whySinkUriRefused` in sink-advice.ts refuses it in a new action.
   const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
   const fileSize = given.get('file-size') || String(64 * MIB);
   if (!/^[+-]?\d{1,18}$/.test(fileSize))
@@ -217,7 +217,7 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   });
 }
 
-function hasExtension(given: Parameters): boolean {
+function hasExtension(given: UriParameters): boolean {
   return goBool(given.get('enable-tidb-extension') ?? '') === true;
 }
 
@@ -263,6 +263,6 @@ export function takesRawKeys(target: SinkSpec): boolean {
 }
 
 /** True if a streaming cluster can read this sink's topic, which takes Canal-JSON with the watermarks of TiDB's extension. */
-export function suitsViews(target: SinkSpec): target is QueueTarget {
+export function canFeedViews(target: SinkSpec): target is QueueTarget {
   return target.kind === 'kafka' && target.protocol === 'canal-json' && target.extension;
 }

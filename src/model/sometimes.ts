@@ -196,31 +196,31 @@ const PLACES = [
  * The id of a coverage point: something that a thorough search should reach at least once. Each server limit has one, for when it is
  * reached.
  */
-export type SometimesId = (typeof PLACES)[number] | `limit.${LimitId}`;
+export type CoveragePointId = (typeof PLACES)[number] | `limit.${LimitId}`;
 
 /** Every coverage point. Servers import only the type, which keeps this list out of the page's first load. */
-export const SOMETIMES_IDS: readonly SometimesId[] = [
+export const COVERAGE_POINT_IDS: readonly CoveragePointId[] = [
   ...PLACES,
   ...LIMIT_IDS.map((id) => `limit.${id}` as const),
 ];
 
-export type SometimesListener = (
-  id: SometimesId,
+export type CoverageListener = (
+  id: CoveragePointId,
   process: ProcessId,
   region: RegionId | null,
   at: SimTime,
 ) => void;
 
 /** A coverage point, with the server that reached it and when. */
-export interface Reached {
-  readonly mark: SometimesId;
+export interface CoverageHit {
+  readonly mark: CoveragePointId;
   readonly process: ProcessId;
   readonly region: RegionId | null;
   readonly at: SimTime;
 }
 
 /** The point at which a hunt's trial diverges from the run that it replays. Each `salt` gives another continuation. */
-export interface Branch extends Omit<Reached, 'mark' | 'process'> {
+export interface TrialBranchPoint extends Omit<CoverageHit, 'mark' | 'process'> {
   readonly process: ProcessId | null;
   readonly salt: number;
 }

@@ -2,7 +2,7 @@ import type { ProcessId } from './ids.ts';
 import type { KeyRange } from './region.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { Held } from './words/held.ts';
+import type { HoldReason } from './words/held.ts';
 
 /** The state of one span's sorter inside its capture. The page requests it only while it is shown, so it is not part of a frame. */
 export interface SorterView {
@@ -17,16 +17,16 @@ export interface SorterView {
   /** Each subscription, with the resolved ts that the capture has received. */
   readonly streams: readonly (KeyRange & { readonly resolved: Ts; readonly isScanning: boolean })[];
   /** The oldest commits above the watermark, oldest first, and the total number of such commits. */
-  readonly lines: readonly SorterLine[];
+  readonly lines: readonly SorterCommit[];
   readonly linesTotal: number;
   /** The number of rows below the watermark that the sorter cannot release, and why. */
-  readonly held: { readonly rows: number; readonly by: Held } | null;
+  readonly held: { readonly rows: number; readonly by: HoldReason } | null;
   /** The latest commits that the sorter has released, newest first. */
-  readonly sent: readonly SentLine[];
+  readonly sent: readonly SentCommit[];
   readonly isSql: boolean;
 }
 
-export interface SorterLine {
+export interface SorterCommit {
   readonly ts: Ts;
   readonly isTxn: boolean;
   readonly rows: readonly SorterRow[];
@@ -42,7 +42,7 @@ export interface SorterRow {
   readonly amount: number | null;
 }
 
-export interface SentLine {
+export interface SentCommit {
   readonly ts: Ts;
   /** The first of the commit's `count` rows. A row with null `text` was not released with the others. */
   readonly rows: readonly { readonly key: string; readonly text: string | null }[];

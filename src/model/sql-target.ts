@@ -1,8 +1,8 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { goBool, goDurationUs, HOST } from './sink-parameters.ts';
-import type { Parameters } from './sink-parameters.ts';
+import { goBool, goDurationUs, HOST_PATTERN } from './sink-parameters.ts';
+import type { UriParameters } from './sink-parameters.ts';
 
 /** A sink to an SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
 export interface SqlTarget {
@@ -33,13 +33,13 @@ export interface SqlTarget {
 const TIMEOUT_MAX_US = 1_000_000_000_000;
 
 /** Builds an SQL sink from its URI's parts. `taken` matches the names of Raftide's own servers, which the host must not use. */
-export function sqlOf(
+export function parseSqlTarget(
   scheme: 'mysql' | 'tidb',
   host: string,
-  given: Parameters,
+  given: UriParameters,
   taken: RegExp,
 ): Result<SqlTarget> {
-  const named = HOST.exec(host)?.[1];
+  const named = HOST_PATTERN.exec(host)?.[1];
   if (named !== undefined && taken.test(named))
     return fail(
       `expected a database server such as ${scheme}-1; ${named} is a name of Raftide's own servers`,
@@ -96,7 +96,7 @@ function isTidb(scheme: 'mysql' | 'tidb', host: string): boolean {
 
 /** Parses an integer parameter. As in TiCDC, a value below `min` is refused, and one above `max` becomes `max`. */
 function countOf(
-  given: Parameters,
+  given: UriParameters,
   name: string,
   standard: number,
   min: number,
@@ -112,7 +112,7 @@ function countOf(
   return fail(`CDC:ErrMySQLInvalidConfig: invalid ${name} ${value}, which must be ${bound}`);
 }
 
-function flagOf(given: Parameters, name: string, standard: boolean): Result<boolean> {
+function flagOf(given: UriParameters, name: string, standard: boolean): Result<boolean> {
   const text = given.get(name);
   if (text === undefined) return ok(standard);
   const flag = goBool(text);
@@ -120,7 +120,7 @@ function flagOf(given: Parameters, name: string, standard: boolean): Result<bool
   return fail(`CDC:ErrMySQLInvalidConfig: ${name}: expected true or false, got ${JSON.stringify(text)}`);
 }
 
-function durationOf(given: Parameters, name: string, standard: string): Result<number> {
+function durationOf(given: UriParameters, name: string, standard: string): Result<number> {
   const text = given.get(name) ?? standard;
   const us = goDurationUs(text);
   if (us === null)

@@ -1,4 +1,4 @@
-import type { Scope, ViewName } from './streaming/spec.ts';
+import type { CommitScope, ViewName } from './streaming/spec.ts';
 import type { SimTime } from './time.ts';
 import type { FigureValues } from './figure-table.ts';
 
@@ -24,7 +24,7 @@ export interface LagPeak {
 
 export interface StreamSummary {
   readonly id: string;
-  readonly scope: Scope;
+  readonly scope: CommitScope;
   /** Each view's worst age. `fellBehind` is true if that exceeded what its barriers and its changefeed explain. */
   readonly views: readonly {
     readonly name: ViewName;

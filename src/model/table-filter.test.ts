@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { filterAccepts, splitRules, whyNoRule } from './table-filter.ts';
+import { filterAccepts, splitRules, filterRuleError } from './table-filter.ts';
 
 const NAMES = ['accounts', 'audit', 'log_1', 'log_2', 'log_x'];
 
@@ -21,19 +21,19 @@ test.each([
   ['bank."a*"', ''],
 ])('%s chooses “%s”', (text, chosen) => {
   const rules = splitRules(text);
-  expect(rules.map(whyNoRule).filter(Boolean)).toEqual([]);
+  expect(rules.map(filterRuleError).filter(Boolean)).toEqual([]);
   expect(NAMES.filter((name) => filterAccepts(rules, `bank.${name}`)).join(' ')).toBe(chosen);
 });
 
 test.each(['', 'audit', 'bank.', '.audit', 'a.b.c', 'bank.a-b', 'bank.\\d', 'bank.[a', 'bank."a', '!!a.b'])(
   '“%s” is no rule',
   (text) => {
-    expect(whyNoRule(text)).toBe('a rule database.table, such as bank.* or !bank.audit');
+    expect(filterRuleError(text)).toBe('a rule database.table, such as bank.* or !bank.audit');
   },
 );
 
 test.each(['@/etc/rules', '/^b/.*', 'bank./^log_\\d+$/'])('%s is named as not modelled', (text) => {
-  expect(whyNoRule(text)).toContain('neither /regular expressions/ nor @files');
+  expect(filterRuleError(text)).toContain('neither /regular expressions/ nor @files');
 });
 
 test('a rule of many stars does not backtrack', () => {

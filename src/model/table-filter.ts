@@ -24,7 +24,7 @@ export function splitRules(text: string): readonly string[] {
 }
 
 /** Returns what was expected instead of `text`; null if it is a valid filter rule. */
-export function whyNoRule(text: string): string | null {
+export function filterRuleError(text: string): string | null {
   const rule = parseRule(text);
   return rule.ok ? null : rule.error;
 }

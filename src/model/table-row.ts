@@ -44,7 +44,7 @@ export const ACCOUNTS: Table = {
 };
 
 /** The initial columns of every table except the accounts. Columns that are added later hold integers. */
-export const FIRST_COLUMNS: readonly Column[] = [
+export const INITIAL_COLUMNS: readonly Column[] = [
   { id: 2, name: 'amount', type: 'int' },
   { id: 3, name: 'note', type: 'text' },
 ];
@@ -109,7 +109,7 @@ export function storedColumns(value: string): ReadonlyMap<number, string | null>
 export function readableValue(userKey: string, value: string | null): string | null {
   const table = value !== null && isRow(value) ? tableOfKey(userKey) : 0;
   if (value === null || table === 0) return value;
-  const first = table === ACCOUNTS.id ? ACCOUNTS.columns : FIRST_COLUMNS;
+  const first = table === ACCOUNTS.id ? ACCOUNTS.columns : INITIAL_COLUMNS;
   const words: string[] = [];
   for (const [id, bytes] of storedColumns(value)) {
     const { name = `c${id}`, type = 'int' } = first.find((column) => column.id === id) ?? {};

@@ -1,5 +1,5 @@
 import type { Delivery, Effect, Gap, Outcome, ReaderFigure } from './outcome.ts';
-import { furthestBehind, isLockWait, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
+import { furthestBehind, isLockWait, isStuck, gapLengthMs, DOWNSTREAM_TARGET } from './outcome.ts';
 import { isAnyCheckpointRefuted } from './refuted.ts';
 import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
@@ -10,11 +10,11 @@ import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from 
  */
 
 /** Describes an outcome: writes, reads and delivery, then what was damaged or not judged. Violations are described elsewhere. */
-export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
+export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
-  const service = [...tellService(outcome), ...tellReads(outcome)];
+  const service = [...describeService(outcome), ...describeReads(outcome)];
   const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
-  const [first, ...rest] = tellDelivery(outcome);
+  const [first, ...rest] = describeDelivery(outcome);
   const told: OutcomeStatement[] =
     isCalm && first?.[0] === 'outcome.behind'
       ? [['outcome.behind', first[1], first[2], first[3], true], ...rest]
@@ -23,7 +23,7 @@ export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
 }
 
 /** Describes the commands that did not take effect, and those that would be refused as new actions. */
-export function tellCommands({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
+export function describeCommandProblems({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
   return [
     ...discouraged.map(({ says, why }): OutcomeStatement => ['outcome.discouraged', says, why]),
     ...notCarriedOut.map(({ says, why, state, cause }): OutcomeStatement => [
@@ -35,9 +35,9 @@ export function tellCommands({ notCarriedOut, discouraged }: Outcome): OutcomeSt
   ];
 }
 
-export function tellService(outcome: Outcome): OutcomeStatement[] {
+export function describeService(outcome: Outcome): OutcomeStatement[] {
   const { offered, answered, failed, latency, gaps, lost, blockedThreads, failedReads } = outcome.service;
-  const present = tellOpenGaps(outcome);
+  const present = describeOpenGaps(outcome);
   const told = present.length > 0 ? present : tellClosedGaps(outcome);
   const hasHadGap = told.length > 0;
   const isDisaster = gaps.some(({ cause }) => cause === 'disaster');
@@ -53,7 +53,7 @@ export function tellService(outcome: Outcome): OutcomeStatement[] {
 }
 
 /** Describes the current and past gaps and failures of the `reads` workloads; empty if there were none. */
-export function tellLackOfReads({ reads }: Outcome): OutcomeStatement[] {
+export function describeReadProblems({ reads }: Outcome): OutcomeStatement[] {
   if (reads === undefined) return [];
   const { answered, failed, stuck, longestGap, openGaps } = reads;
   const [open] = openGaps;
@@ -68,8 +68,8 @@ export function tellLackOfReads({ reads }: Outcome): OutcomeStatement[] {
 }
 
 /** Describes the readers' gaps and failures, or else how many reads were answered; empty without readers. */
-export function tellReads(outcome: Outcome): OutcomeStatement[] {
-  const lack = tellLackOfReads(outcome);
+export function describeReads(outcome: Outcome): OutcomeStatement[] {
+  const lack = describeReadProblems(outcome);
   return lack.length > 0 || outcome.reads === undefined
     ? lack
     : [['outcome.reads-answered', outcome.reads.answered]];
@@ -85,15 +85,15 @@ export function readerClause({
 }
 
 /** Describes what has no write service right now; empty if everything has. */
-export function tellOpenGaps(outcome: Outcome): OutcomeStatement[] {
+export function describeOpenGaps(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
   const open = service.gaps.filter(({ untilMs }) => untilMs === null);
   const withCause = (...causes: Gap['cause'][]) =>
     open.filter((gap) => !isLockWait(gap) && causes.includes(gap.cause));
   const [down] = withCause('disaster', 'switchover');
-  if (down !== undefined) return [['outcome.down', lengthMs(down, atMs)]];
+  if (down !== undefined) return [['outcome.down', gapLengthMs(down, atMs)]];
   const [client] = withCause('client');
-  if (client !== undefined) return [['outcome.client-stopped', lengthMs(client, atMs)]];
+  if (client !== undefined) return [['outcome.client-stopped', gapLengthMs(client, atMs)]];
   if (open.every(isLockWait)) return tellLockWait(open, atMs);
 
   const stopped = withCause('silence', 'no-majority', 'no-leader', 'refused');
@@ -108,17 +108,21 @@ function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
   const [first, second] = gaps;
   const everywhere = gaps.find(({ regions }) => regions.length === 0);
   if (everywhere !== undefined && gaps.every(({ zone }) => zone !== null))
-    return ['outcome.silent', [], lengthMs(everywhere, atMs)];
+    return ['outcome.silent', [], gapLengthMs(everywhere, atMs)];
   const areFew = gaps.length <= 2 && gaps.every(({ cause }) => cause === 'silence');
   if (!areFew || first === undefined)
-    return ['outcome.gap-open', regionsOf(gaps.filter((gap) => gap !== everywhere)), longestMs(gaps, atMs)];
-  if (second === undefined) return ['outcome.silent', regionsOf([first]), lengthMs(first, atMs)];
+    return [
+      'outcome.gap-open',
+      regionsOfGaps(gaps.filter((gap) => gap !== everywhere)),
+      longestMs(gaps, atMs),
+    ];
+  if (second === undefined) return ['outcome.silent', regionsOfGaps([first]), gapLengthMs(first, atMs)];
   return [
     'outcome.silent-twice',
-    regionsOf([first]),
-    lengthMs(first, atMs),
-    regionsOf([second]),
-    lengthMs(second, atMs),
+    regionsOfGaps([first]),
+    gapLengthMs(first, atMs),
+    regionsOfGaps([second]),
+    gapLengthMs(second, atMs),
   ];
 }
 
@@ -128,26 +132,26 @@ function waitingOf({ service }: Outcome): OutcomeStatement {
 
 function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {
   const moved = gaps.findLast(({ cause }) => cause === 'disaster' || cause === 'switchover');
-  if (moved !== undefined) return [['outcome.back', lengthMs(moved, atMs)]];
+  if (moved !== undefined) return [['outcome.back', gapLengthMs(moved, atMs)]];
   const outages = gaps.filter((gap) => !isLockWait(gap));
   if (outages.length === 0) return tellLockWait(gaps, atMs);
   // Regions with only a short gap are left out, so that they are not reported with the length of the longest.
   const longest = longestMs(outages, atMs);
-  const regions = regionsOf(outages.filter((gap) => 2 * lengthMs(gap, atMs) >= longest));
-  const longer = gaps.filter((gap) => lengthMs(gap, atMs) > longest);
+  const regions = regionsOfGaps(outages.filter((gap) => 2 * gapLengthMs(gap, atMs) >= longest));
+  const longer = gaps.filter((gap) => gapLengthMs(gap, atMs) > longest);
   return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
 }
 
 /** Describes the longest of the given gaps, if it is a wait for a row lock. */
 function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
-  const [gap] = gaps.toSorted((a, b) => lengthMs(b, atMs) - lengthMs(a, atMs));
+  const [gap] = gaps.toSorted((a, b) => gapLengthMs(b, atMs) - gapLengthMs(a, atMs));
   return gap?.lockedKey === undefined
     ? []
-    : [['outcome.locked', gap.lockedKey, lengthMs(gap, atMs), gap.untilMs !== null]];
+    : [['outcome.locked', gap.lockedKey, gapLengthMs(gap, atMs), gap.untilMs !== null]];
 }
 
 /** Returns the Regions that the gaps affect; empty if any gap affects all keys. */
-export function regionsOf(gaps: readonly Gap[]): NamedRegions {
+export function regionsOfGaps(gaps: readonly Gap[]): NamedRegions {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
   const weights = new Map(
     gaps.flatMap(({ regions, standsFor }) => regions.map((id, i) => [id, standsFor?.[i] ?? 1] as const)),
@@ -157,25 +161,25 @@ export function regionsOf(gaps: readonly Gap[]): NamedRegions {
 }
 
 function longestMs(gaps: readonly Gap[], atMs: number): number {
-  return Math.max(...gaps.map((gap) => lengthMs(gap, atMs)));
+  return Math.max(...gaps.map((gap) => gapLengthMs(gap, atMs)));
 }
 
 /** Describes the changefeeds, then the views. If several are stuck, only the worst is described in full. */
-export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
+export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
   const { delivery, atRest } = outcome;
   const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
   const views = delivery.filter(({ kind }) => kind === 'view');
   const stuck = changefeeds.filter(isStuck);
   const worst = stuck.find(({ state }) => state === 'failed') ?? furthestBehind(stuck, 'changefeed');
   const nameOf = (each: Delivery): DeliveryName =>
-    each.target === SECOND_CLUSTER && changefeeds.length === 1
+    each.target === DOWNSTREAM_TARGET && changefeeds.length === 1
       ? ['name.second-cluster']
       : ['name.changefeed', each.id];
 
   const told = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.wrong > 0 ? [['outcome.wrong', nameOf(each), each.wrong]] : [],
   );
-  if (worst !== null) told.push(...tellStuck(worst, nameOf(worst)));
+  if (worst !== null) told.push(...describeStuckChangefeed(worst, nameOf(worst)));
   if (stuck.length > 1) told.push(['outcome.more-stuck', stuck.length - 1]);
   const overtaken = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.overtaken === undefined ? [] : [['outcome.overtaken', nameOf(each), each.overtaken]],
@@ -194,7 +198,7 @@ export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
 }
 
 /** Describes a changefeed that is not keeping up: its state, since when, and why. */
-export function tellStuck(
+export function describeStuckChangefeed(
   { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
   name: DeliveryName = ['name.changefeed', id],
 ): OutcomeStatement[] {

@@ -1,4 +1,4 @@
-import { counted } from './words/amounts.ts';
+import { countWithNoun } from './words/amounts.ts';
 
 /** The two sets of values in `settings/`: the timers of the real systems, and the faster ones of the stories. */
 export type Timers = 'real' | 'watchable';
@@ -21,5 +21,5 @@ export interface TimersReport {
 
 /** Describes a run's timers, such as `fast and 3 changes`. */
 export function timersText({ name, changes }: TimersReport): string {
-  return changes === 0 ? name : `${name} and ${counted(changes, 'change')}`;
+  return changes === 0 ? name : `${name} and ${countWithNoun(changes, 'change')}`;
 }

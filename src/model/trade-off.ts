@@ -8,7 +8,7 @@ import type { PointNote } from './words/point.ts';
  * `share` of the greater and by more than `least`. `grows` means that a longer run could only raise the metric, so an unfinished run gives
  * a lower bound.
  */
-export const PLOTTED = {
+export const PLOTTED_FIGURES = {
   opsPerS: { share: 0.1, least: 1, grows: false },
   writeP50Ms: { share: 0.1, least: 0.3, grows: false },
   writeP99Ms: { share: 0.25, least: 2, grows: false },
@@ -27,16 +27,16 @@ export const PLOTTED = {
   logKeptBytes: { share: 0.25, least: 500, grows: true },
 } as const satisfies Partial<Record<FigureId, object>>;
 
-export type PlottedId = keyof typeof PLOTTED;
+export type PlottedId = keyof typeof PLOTTED_FIGURES;
 
-export const PLOTTED_IDS = Object.keys(PLOTTED) as readonly PlottedId[];
+export const PLOTTED_IDS = Object.keys(PLOTTED_FIGURES) as readonly PlottedId[];
 
 /** The two metrics that a trade-off chart plots, above and below its slider. */
 export type FigurePair = readonly [PlottedId, PlottedId];
 
 export type PointFigures = Readonly<Record<PlottedId, number | null>>;
 
-export type PointLine = 'own' | 'baseline' | 'hlc';
+export type CurveKind = 'own' | 'baseline' | 'hlc';
 
 /** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#bad-points). */
 export type PointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
@@ -52,35 +52,38 @@ export interface PointResult {
 }
 
 /** The result of a run, or one for each of its streaming clusters. */
-export type PointAnswer = readonly PointResult[];
+export type PointResults = readonly PointResult[];
 
-export function figuresBy(valueOf: (id: PlottedId) => number | null): PointFigures {
+export function buildPointFigures(valueOf: (id: PlottedId) => number | null): PointFigures {
   return Object.fromEntries(PLOTTED_IDS.map((id) => [id, valueOf(id)])) as PointFigures;
 }
 
-export function crashedPoint(error: unknown): PointAnswer {
+export function crashedPoint(error: unknown): PointResults {
   const [message = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
   return [
     {
       status: 'unjudged',
       why: [{ is: 'crashed', about: message }],
-      figures: figuresBy(() => null),
+      figures: buildPointFigures(() => null),
       fingerprint: null,
     },
   ];
 }
 
 export function isBeyondChance(id: PlottedId, a: number, b: number): boolean {
-  const { share, least } = PLOTTED[id];
+  const { share, least } = PLOTTED_FIGURES[id];
   return Math.abs(a - b) > Math.max(least, share * Math.max(a, b));
 }
 
 export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
-  return status === 'unfinished' && PLOTTED[id].grows;
+  return status === 'unfinished' && PLOTTED_FIGURES[id].grows;
 }
 
 /** Returns the metrics that show how long an unfinished point has waited, except those that are `shown` anyway. */
-export function hiddenBounds({ status, figures }: Omit<PointResult, 'why'>, shown: FigurePair): PlottedId[] {
+export function hiddenLowerBounds(
+  { status, figures }: Omit<PointResult, 'why'>,
+  shown: FigurePair,
+): PlottedId[] {
   return (['worstLagMs', 'withoutServiceMs', 'othersAgeMs'] as const).filter(
     (id) => isLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
   );
@@ -96,12 +99,15 @@ interface FigureRange {
  * Why a trade-off curve shows no effect. The range is that of the metric that changes most: among the two shown if `undecided`, otherwise
  * among all.
  */
-export type Flatness =
+export type FlatCurveReason =
   | { readonly is: 'unmeasured' | 'identical' }
   | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
 
 /** Returns why a trade-off curve is flat; null if a run is not `ok`, or one of the `shown` metrics changes beyond chance. */
-export function flatnessOf(line: readonly Omit<PointResult, 'why'>[], shown: FigurePair): Flatness | null {
+export function flatCurveReasonOf(
+  line: readonly Omit<PointResult, 'why'>[],
+  shown: FigurePair,
+): FlatCurveReason | null {
   const ranges = PLOTTED_IDS.flatMap((id) => {
     const values = line.flatMap(({ figures }) => figures[id] ?? []);
     return values.length === 0 ? [] : { id, least: Math.min(...values), most: Math.max(...values) };

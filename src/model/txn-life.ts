@@ -2,16 +2,16 @@ import type { ChangefeedId, ProcessId, RegionId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { CommitProtocol, TxnMode } from './txn.ts';
-import type { Failure, Purpose } from './words/clients.ts';
+import type { Failure, TxnPurpose } from './words/clients.ts';
 
 /** The timeline of one upstream transaction, from its start ts to the sink, as read from the trace. */
-export interface TxnLife {
+export interface TxnTimeline {
   /** The name of a named transaction; null for a workload's transaction. */
   readonly name: string | null;
   /** The transaction's start ts; TS_ZERO until PD has answered. */
   readonly startTs: Ts;
   readonly commitTs: Ts | null;
-  readonly says: Purpose | null;
+  readonly says: TxnPurpose | null;
   readonly mode: TxnMode;
   readonly from: SimTime;
   /** The transaction's finished steps. Each begins when the previous one ends. */
@@ -30,7 +30,7 @@ export interface TxnLife {
   readonly end: TxnEnd | null;
   /** When the resolved ts of every span had passed the transaction's commit ts. */
   readonly passedAt: SimTime | null;
-  readonly copies: readonly TxnCopy[];
+  readonly copies: readonly TxnReplication[];
   /** How far each of the transaction's rows has been replicated, in a run with one changefeed. Empty for a transaction of many rows. */
   readonly changes: readonly TxnChange[];
 }
@@ -93,7 +93,7 @@ export type TxnEnd = { readonly at: SimTime } & (
 );
 
 /** What one changefeed has written of a transaction. */
-export interface TxnCopy {
+export interface TxnReplication {
   readonly changefeed: ChangefeedId;
   /** The target SQL database, and its transactions that carried the rows. Null and empty for other targets. */
   readonly database: ProcessId | null;
@@ -103,6 +103,9 @@ export interface TxnCopy {
 }
 
 /** True if `id` identifies this transaction. `id` is what follows `txn:` in a reference: a name or a start ts. */
-export function isTxn({ name, startTs }: Pick<TxnLife, 'name' | 'startTs'>, id: string | null): boolean {
+export function txnHasId(
+  { name, startTs }: Pick<TxnTimeline, 'name' | 'startTs'>,
+  id: string | null,
+): boolean {
   return id !== null && (name === id || String(startTs) === id);
 }

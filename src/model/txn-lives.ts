@@ -3,11 +3,11 @@ import type { SimTime } from './time.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from './trace.ts';
 import { TS_ZERO } from './ts.ts';
 import type { Ts } from './ts.ts';
-import { isTxn } from './txn-life.ts';
-import type { TxnChange, TxnCopy, TxnEnd, TxnLife, TxnStep, TxnStepKind } from './txn-life.ts';
+import { txnHasId } from './txn-life.ts';
+import type { TxnChange, TxnReplication, TxnEnd, TxnTimeline, TxnStep, TxnStepKind } from './txn-life.ts';
 
 /** The trace events from which transaction timelines are built. A run with transactions keeps them from its start. */
-export const LIFE_KINDS: readonly TraceKind[] = [
+export const TXN_TIMELINE_KINDS: readonly TraceKind[] = [
   'txn.statement',
   'txn.begun',
   'txn.read',
@@ -34,10 +34,10 @@ export const LIFE_KINDS: readonly TraceKind[] = [
   'sql.committed',
 ];
 
-/** The trace query whose records `TxnLives` reads. A transaction of 1,000 rows has about 7,000 of them. */
-export const LIVES_FILTER = {
+/** The trace query whose records `TxnTimelineReader` reads. A transaction of 1,000 rows has about 7,000 of them. */
+export const TXN_TIMELINE_FILTER = {
   limit: Infinity,
-  kinds: LIFE_KINDS,
+  kinds: TXN_TIMELINE_KINDS,
   region: null,
   process: null,
   text: '',
@@ -53,15 +53,15 @@ export const LONG_HOLD_US = 300_000;
 const DRAFTS_MAX = 5_000;
 
 /** Builds the timelines of transactions from the trace. While a run moves forward, each record is read only once. */
-export class TxnLives {
+export class TxnTimelineReader {
   private reader = new Reader();
   private last: TraceRecord | undefined;
 
   /**
    * Returns the newest named transactions, those that held the resolved ts back for long, and the one whose id is `followed`; oldest first.
-   * `records` are those of `LIVES_FILTER` up to `now`.
+   * `records` are those of `TXN_TIMELINE_FILTER` up to `now`.
    */
-  upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnLife[] {
+  upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnTimeline[] {
     const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
     if (read < 0) this.reader = new Reader();
     for (const { at, event } of records.slice(read + 1)) this.reader.read(at, event);
@@ -72,7 +72,7 @@ export class TxnLives {
     const wanted = new Set([
       ...drafts.filter(({ life }) => life.name !== null).slice(-NAMED_MAX),
       ...drafts.filter(holdsLong).slice(-HOLDERS_MAX),
-      ...drafts.filter(({ life }) => isTxn(life, followed)),
+      ...drafts.filter(({ life }) => txnHasId(life, followed)),
     ]);
     if (drafts.length > 2 * DRAFTS_MAX)
       this.reader.keepOnly(new Set([...wanted, ...drafts.slice(-DRAFTS_MAX)]));
@@ -89,7 +89,7 @@ export class TxnLives {
 }
 
 interface Draft {
-  readonly life: { -readonly [Field in keyof TxnLife]: TxnLife[Field] };
+  readonly life: { -readonly [Field in keyof TxnTimeline]: TxnTimeline[Field] };
   readonly client: ProcessId;
   readonly keys: Set<string>;
   readonly prewritten: Set<string>;
@@ -305,7 +305,7 @@ function endStep({ life }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep
 }
 
 /** Changes the wait that has not ended, if there is one. */
-function changeWait(draft: Draft | undefined, change: Partial<TxnLife['waits'][number]>): void {
+function changeWait(draft: Draft | undefined, change: Partial<TxnTimeline['waits'][number]>): void {
   if (draft === undefined) return;
   draft.life.waits = draft.life.waits.map((wait) => (wait.to === null ? { ...wait, ...change } : wait));
 }
@@ -313,10 +313,10 @@ function changeWait(draft: Draft | undefined, change: Partial<TxnLife['waits'][n
 function deliveryOf(
   { life: { commitTs, end }, keys }: Draft,
   records: readonly TraceRecord[],
-): Pick<TxnLife, 'passedAt' | 'copies'> {
+): Pick<TxnTimeline, 'passedAt' | 'copies'> {
   if (commitTs === null || end?.is !== 'committed') return { passedAt: null, copies: [] };
   const spans = new Map<string, SimTime | null>();
-  const copies = new Map<ChangefeedId, TxnCopy & { readonly written: Set<string> }>();
+  const copies = new Map<ChangefeedId, TxnReplication & { readonly written: Set<string> }>();
   const copy = (
     changefeed: ChangefeedId,
     at: SimTime,

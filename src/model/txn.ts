@@ -2,7 +2,7 @@ import type { ProcessId, RegionId, StoreId } from './ids.ts';
 import type { Quantiles } from './quantiles.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
-import type { Failure, Purpose } from './words/clients.ts';
+import type { Failure, TxnPurpose } from './words/clients.ts';
 
 export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
 export type TxnMode = (typeof TXN_MODES)[number];
@@ -59,7 +59,7 @@ export interface OpenTxn {
   readonly name: string | null;
   readonly startTs: Ts;
   readonly since: SimTime;
-  readonly says: Purpose;
+  readonly says: TxnPurpose;
   readonly mode: TxnMode;
   readonly phase: TxnPhase;
   /** The number of keys that the transaction has locked or asked to lock; from its commit on, the number that it writes. */

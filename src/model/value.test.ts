@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawValue } from './key.ts';
-import { padded, sizeOf, writtenOut } from './value.ts';
+import { paddedValue, sizeOf, expandPadding } from './value.ts';
 
 test('a padded value has the size and the text of one with all its dots, also within a record', () => {
   const property = fc.property(
     fc.string({ maxLength: 2_000, size: 'max' }),
     fc.nat(60_000),
     (text, bytes) => {
-      const [kept, whole] = [padded(text, bytes), text.padEnd(bytes, '.')];
+      const [kept, whole] = [paddedValue(text, bytes), text.padEnd(bytes, '.')];
       expect(kept.length).toBeLessThanOrEqual(16_384);
       expect(sizeOf(encodeRawValue(kept, 7))).toBe(encodeRawValue(whole, 7).length);
-      expect(writtenOut(kept)).toBe(whole);
+      expect(expandPadding(kept)).toBe(whole);
     },
   );
   fc.assert(property);

@@ -9,7 +9,7 @@ const HEAD = 256;
 const MARK = '⋯';
 const LEFT_OUT = /⋯(\d{5,8})⋯/;
 
-export function padded(text: string, bytes: number): string {
+export function paddedValue(text: string, bytes: number): string {
   if (bytes <= WHOLE_MAX) return text.padEnd(bytes, '.');
   const head = text.padEnd(HEAD, '.');
   return `${head}${MARK}${bytes - head.length}${MARK}`;
@@ -22,15 +22,15 @@ export function sizeOf(value: string | null | undefined): number {
   return found === null ? value.length : value.length - found[0].length + Number(found[1]);
 }
 
-/** Abbreviates the padding of a long value: the inverse of {@link writtenOut}. */
-export function shortened(value: string): string {
+/** Abbreviates the padding of a long value: the inverse of {@link expandPadding}. */
+export function abbreviatePadding(value: string): string {
   if (value.length <= WHOLE_MAX) return value;
   let end = value.length;
   while (value[end - 1] === '.') end--;
-  return padded(value.slice(0, end), value.length);
+  return paddedValue(value.slice(0, end), value.length);
 }
 
 /** Expands an abbreviated value with all its padding dots, for messages and files. */
-export function writtenOut(value: string): string {
+export function expandPadding(value: string): string {
   return value.length > HEAD ? value.replace(LEFT_OUT, (_, dots) => '.'.repeat(Number(dots))) : value;
 }

@@ -14,7 +14,7 @@ export interface Caveat {
   /** The check that the caveat concerns, if there is one. */
   readonly check: string | null;
   /** The command that did the damage. Null if the scenario's settings did it, and for what was not judged. */
-  readonly cause: Cause | null;
+  readonly cause: CausingCommand | null;
   readonly size: number;
   /** The unit of `size`. `findings` counts how often the check would have been violated. */
   readonly unit:
@@ -55,7 +55,7 @@ export function isLostUpstream([id]: CaveatStatement): boolean {
 }
 
 /** The command that caused some damage. */
-export interface Cause {
+export interface CausingCommand {
   readonly at: SimTime;
   /** The command's index in the document. */
   readonly command: number;
@@ -65,17 +65,17 @@ export interface Cause {
 export const KEYS_NAMED_MAX = 100;
 
 /** Returns the first keys in key order, as many as {@link Caveat.keys} holds. */
-export function keysNamed(keys: Iterable<string>): readonly string[] {
+export function firstKeysSorted(keys: Iterable<string>): readonly string[] {
   return [...keys].sort().slice(0, KEYS_NAMED_MAX);
 }
 
 /** Formats the first few of `count` keys for a sentence. */
-export function someKeys(named: readonly string[], count: number): string {
+export function formatFirstKeys(named: readonly string[], count: number): string {
   const shown = named.slice(0, 5);
   return (count > shown.length ? [...shown, '…'] : shown).join(', ');
 }
 
 /** True if this damage is the data loss of a disaster. */
-export function isOfDisaster([id]: CaveatStatement): boolean {
+export function isDisasterDamage([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered';
 }

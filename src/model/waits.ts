@@ -31,17 +31,24 @@ export interface TimerRow {
 }
 
 /** The kinds of quorum rounds. `commit` counts the replicas that have an entry on disk, and `rollback` those that ask to roll a merge back. */
-export type RoundKind = 'pre-vote' | 'vote' | 'commit' | 'read' | 'check-leader' | 'rollback';
+export type QuorumRoundKind = 'pre-vote' | 'vote' | 'commit' | 'read' | 'check-leader' | 'rollback';
 
-/** Why a voter refused. For `voted` and `hears-leader`, `Answer.other` is the other store; for `log`, it is the voter's last index. */
-export type Refusal = 'log' | 'voted' | 'hears-leader' | 'vote-ban' | 'term' | 'epoch' | 'no-replica';
+/** Why a voter refused. For `voted` and `hears-leader`, `VoterAnswer.other` is the other store; for `log`, it is the voter's last index. */
+export type VoterRefusalReason =
+  | 'log'
+  | 'voted'
+  | 'hears-leader'
+  | 'vote-ban'
+  | 'term'
+  | 'epoch'
+  | 'no-replica';
 
-export interface Answer {
+export interface VoterAnswer {
   readonly store: StoreId;
   /** When the voter decided. For a yes outside an election, when the round began. */
   readonly at: SimTime;
   /** Why the voter refused; null for a yes. */
-  readonly refusal: Refusal | null;
+  readonly refusal: VoterRefusalReason | null;
   /** A store, an index or a term, depending on the refusal; otherwise 0. */
   readonly other: number;
   /**
@@ -55,8 +62,8 @@ export interface Answer {
  * One quorum round among a Region's voters. An election is listed from its first request until a second after its end, unless the cluster
  * starts with it. Any other round is listed once it has lacked its majority for 100 ms.
  */
-export interface RoundRow {
-  readonly what: RoundKind;
+export interface QuorumRoundRow {
+  readonly what: QuorumRoundKind;
   readonly region: RegionId;
   readonly asker: StoreId;
   /** The round's term. For a pre-vote, the term that it would begin; for a `commit`, the term of its entry. */
@@ -69,5 +76,5 @@ export interface RoundRow {
   /** The stores that vote. A joint configuration has two lists, the old one first, and each needs its own majority. */
   readonly voters: readonly (readonly StoreId[])[];
   /** The voters' answers. A voter that is not listed has not answered. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly VoterAnswer[];
 }

@@ -13,15 +13,15 @@ export type WriteId = Pick<WriteRow, 'request' | 'at'>;
  * What a write can wait for, from the furthest from an answer to the nearest. `request` lasts until the leader proposes or the
  * attempt ends, `raft` until the entry is committed, and `reply` until the client has the answer.
  */
-export const WAITS = ['lock', 'backoff', 'pd', 'request', 'raft', 'reply'] as const;
-export type WaitKind = (typeof WAITS)[number];
+export const WAIT_KINDS = ['lock', 'backoff', 'pd', 'request', 'raft', 'reply'] as const;
+export type WaitKind = (typeof WAIT_KINDS)[number];
 
-export interface Stretch {
+export interface TimeInterval {
   readonly from: SimTime;
   readonly to: SimTime;
 }
 
-export interface Bar extends Stretch {
+export interface Bar extends TimeInterval {
   readonly is: WaitKind;
 }
 
@@ -62,9 +62,9 @@ export interface LagId {
 export interface LagRow {
   /** The cause of this part of the lag; null for the normal lag. */
   readonly cause: Pick<Cause, 'says' | 'chain'> | null;
-  /** True if something was broken or stopped, as in `CostCause`. */
+  /** True if something was broken or stopped, as in `DisruptionCause`. */
   readonly isFailure: boolean;
-  readonly bars: readonly Stretch[];
+  readonly bars: readonly TimeInterval[];
 }
 
 /** A breakdown of a lag by cause. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */
@@ -75,6 +75,6 @@ export interface LagWaterfall extends LagId {
   readonly rows: readonly LagRow[];
 }
 
-export function durationOf(bars: readonly Stretch[]): number {
+export function durationOf(bars: readonly TimeInterval[]): number {
   return bars.reduce((sum, { from, to }) => sum + to - from, 0);
 }

@@ -5,14 +5,14 @@ import { createEngine } from '../engine/engine.ts';
 import { playPoint } from '../engine/figures/play-point.ts';
 import { effectsBetween, playLayoutJob } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/index.ts';
-import { askedFor, checkFaults, refusalLine } from '../headless/commands.ts';
+import { userCommandTexts, checkFaults, refusalLine } from '../headless/commands.ts';
 import type { InspectReport } from '../headless/inspect.ts';
-import { importByLabel, inspectReport, planBy } from '../headless/inspect.ts';
+import { importByZoneLabel, inspectReport, parsePlanOption } from '../headless/inspect.ts';
 import { baseOf } from '../headless/link-base.ts';
 import type { Seeds, Shard, SweepReport } from '../headless/sweep-report.ts';
-import { Totals } from '../headless/sweep-report.ts';
-import { doSweep, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
-import { checkedPlan, englishReport } from '../headless/vary.ts';
+import { SweepTotals } from '../headless/sweep-report.ts';
+import { runSweepTask, findingsOf, sweepReport, tasksOf } from '../headless/sweep.ts';
+import { checkedVaryPlan, englishReport } from '../headless/vary.ts';
 import type { CompareReport, Variant } from '../model/figures.ts';
 import { compareReport } from '../model/figures.ts';
 import { RELEASE } from '../model/release.ts';
@@ -20,11 +20,11 @@ import type { SimTime } from '../model/time.ts';
 import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimed } from '../scenario/actions/index.ts';
-import { clickIndexes } from '../scenario/document/commands.ts';
-import { batchEndOf } from '../scenario/document/continuation.ts';
+import { addedCommandIndexes } from '../scenario/document/commands.ts';
+import { headlessEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
-import type { Changes } from '../scenario/document/variant.ts';
+import type { VariantChanges } from '../scenario/document/variant.ts';
 import { formatChanges, parseChanges, withChanges } from '../scenario/document/variant.ts';
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
 import { droppedSettings } from '../scenario/layouts/dropped.ts';
@@ -33,14 +33,14 @@ import { originalOf } from '../scenario/library/original.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { VaryReport } from '../scenario/trade-off/report.ts';
 import * as shape from './arguments.ts';
-import { defined, read } from './arguments.ts';
+import { withoutUndefined, readArgument } from './arguments.ts';
 import type { Time } from './arguments.ts';
-import { jobsOf, LayoutResults, whyNoFailures } from '../headless/layouts.ts';
+import { jobsOf, LayoutResults, unknownFailureError } from '../headless/layouts.ts';
 import type { LayoutsReport } from '../headless/layouts.ts';
 import { LAYOUTS_MAX } from '../model/layouts.ts';
 import type { LayoutLoad } from '../model/layouts.ts';
 import { layoutOf } from '../scenario/layouts/layout.ts';
-import { isPreset, presetLayout, USUAL_PRESETS } from '../scenario/layouts/presets.ts';
+import { isPreset, presetLayout, DEFAULT_PRESETS } from '../scenario/layouts/presets.ts';
 
 /** Commands of the command line as functions. Each runs on the caller's thread, and returns what `--json` prints. */
 
@@ -48,7 +48,7 @@ import { isPreset, presetLayout, USUAL_PRESETS } from '../scenario/layouts/prese
 export type Scenario = string | object;
 
 /** Changes to a scenario, equivalent to the flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
-export interface Overrides extends Partial<Changes> {
+export interface Overrides extends Partial<VariantChanges> {
   /** The timers to switch to. They are applied first, so the times in the other overrides are not rescaled. */
   readonly timers?: TimersName;
   readonly until?: Time;
@@ -57,8 +57,8 @@ export interface Overrides extends Partial<Changes> {
 export interface CompareOptions extends Overrides {
   readonly seed?: number;
   /** What each side of the comparison changes on top of the overrides: `{ off: ['R-SORT'] }`, or the same as a string of flags. */
-  readonly a: Partial<Changes> | string;
-  readonly b: Partial<Changes> | string;
+  readonly a: Partial<VariantChanges> | string;
+  readonly b: Partial<VariantChanges> | string;
 }
 
 export interface VaryOptions extends Overrides {
@@ -69,7 +69,7 @@ export interface VaryOptions extends Overrides {
    */
   readonly over?: readonly string[];
   /** The alternative configuration to run at each value, written like `b` of {@link compare}. */
-  readonly against?: Partial<Changes> | string;
+  readonly against?: Partial<VariantChanges> | string;
   /** The URL that each point's link begins with. */
   readonly base?: string;
 }
@@ -111,7 +111,7 @@ export interface InspectOptions {
 
 /** Runs two variants of a scenario with the same seed, says what differs beyond chance, and puts every figure of their reports side by side. */
 export function compare(scenario: Scenario, options: CompareOptions): Result<CompareReport> {
-  const given = read('options', shape.compareOptions, defined(options));
+  const given = readArgument('options', shape.compareOptions, withoutUndefined(options));
   if (!given.ok) return given;
   const found = find(scenario);
   if (!found.ok) return found;
@@ -126,15 +126,15 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
 
 /** Runs a scenario once for each value of a setting, beside its alternative. */
 export async function vary(scenario: Scenario, options: VaryOptions = {}): Promise<Result<VaryReport>> {
-  const given = read('options', shape.varyOptions, defined(options));
+  const given = readArgument('options', shape.varyOptions, withoutUndefined(options));
   if (!given.ok) return given;
   const { over, against, until, seed, timers, base = null } = given.value;
   const found = timers === undefined ? find(scenario) : withTimers(scenario, timers);
   if (!found.ok) return found;
   const changed = overridden({ ...found.value, seed: seed ?? found.value.seed }, given.value);
   if (!changed.ok) return changed;
-  const clicks = clickIndexes(changed.value.commands, originalOf(found.value));
-  const plan = checkedPlan(changed.value, clicks, {
+  const clicks = addedCommandIndexes(changed.value.commands, originalOf(found.value));
+  const plan = checkedVaryPlan(changed.value, clicks, {
     over,
     until,
     against: typeof against === 'object' ? formatChanges(against) : against,
@@ -144,7 +144,7 @@ export async function vary(scenario: Scenario, options: VaryOptions = {}): Promi
 
 /** Runs a scenario with many seeds. Each failure comes with a link that replays it. */
 export async function sweep(scenario: Scenario, options: SweepOptions): Promise<Result<SweepReport>> {
-  const given = read('options', shape.sweepOptions, defined(options));
+  const given = readArgument('options', shape.sweepOptions, withoutUndefined(options));
   if (!given.ok) return given;
   const { seeds, shard, nemesis, mix, shrink, checks } = given.value;
   if (nemesis && mix) return fail('options: expected mix or nemesis, not both');
@@ -160,9 +160,9 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
     mix,
     options: { checks: checks?.toSorted() ?? null, shrink, base },
   };
-  const totals = new Totals();
+  const totals = new SweepTotals();
   for (const task of tasksOf(plan)) {
-    const trial = doSweep(task);
+    const trial = runSweepTask(task);
     if (!trial.ok) return trial;
     totals.add(await findingsOf(trial.value, base));
   }
@@ -171,12 +171,12 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
 
 /** Runs one to four layouts against every failure that they can have. Each is the id of a preset, or a scenario whose cluster is taken. */
 export async function layouts(
-  given: readonly Scenario[] = USUAL_PRESETS,
+  given: readonly Scenario[] = DEFAULT_PRESETS,
   options: LayoutsOptions = {},
 ): Promise<Result<LayoutsReport>> {
   if (!Array.isArray(given) || given.length === 0 || given.length > LAYOUTS_MAX)
     return fail(`layouts: expected a list of 1 to ${LAYOUTS_MAX}`);
-  const checked = read('options', shape.layoutsOptions, defined(options));
+  const checked = readArgument('options', shape.layoutsOptions, withoutUndefined(options));
   if (!checked.ok) return checked;
   const { load, seeds, only = null, base = null } = checked.value;
   const found: ScenarioDoc[] = [];
@@ -196,7 +196,7 @@ export async function layouts(
     only,
     seeds: Array.from({ length: seeds.to - seeds.from + 1 }, (_, i) => seeds.from + i),
   };
-  const problem = whyNoFailures(plan);
+  const problem = unknownFailureError(plan);
   if (problem !== null) return fail(`options.only: ${problem}`);
   const results = new LayoutResults(plan);
   for (const job of jobsOf(plan)) {
@@ -208,7 +208,7 @@ export async function layouts(
 
 /** Returns the scenario on production timers or on the stories' fast timers, with the times of its script scaled tenfold to match. */
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
-  const name = read('timers', shape.timersName, timers);
+  const name = readArgument('timers', shape.timersName, timers);
   if (!name.ok) return name;
   const found = find(scenario);
   return found.ok ? ok(onTimers(found.value, TIMERS_BY_NAME[name.value])) : found;
@@ -219,30 +219,30 @@ export function inspect(
   texts: string | readonly { readonly name: string; readonly text: string }[],
   options: InspectOptions = {},
 ): Result<InspectReport> {
-  const files = read(
+  const files = readArgument(
     'texts',
     shape.pastedTexts,
     typeof texts === 'string' ? [{ name: 'text', text: texts }] : texts,
   );
   if (!files.ok) return files;
   if (files.value.length === 0) return fail('texts: expected at least one');
-  const given = read('options', shape.inspectOptions, options);
+  const given = readArgument('options', shape.inspectOptions, options);
   if (!given.ok) return given;
   const readings = files.value.map(({ name, text }) => readText(name, text));
-  const imported = importByLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
+  const imported = importByZoneLabel(readings, given.value.zoneLabel ?? null, 'options.zoneLabel');
   if (!imported.ok) return imported;
   const plan =
-    given.value.plan === undefined ? null : planBy(imported.value, given.value.plan, 'options.plan');
+    given.value.plan === undefined ? null : parsePlanOption(imported.value, given.value.plan, 'options.plan');
   return plan?.ok === false ? plan : inspectReport(imported.value, given.value.price, plan?.value);
 }
 
-type ReadOverrides = Changes & {
+type ReadOverrides = VariantChanges & {
   readonly until?: SimTime | undefined;
   readonly timers?: TimersName | undefined;
 };
 
 function find(scenario: Scenario): Result<ScenarioDoc> {
-  if (typeof scenario !== 'string') return parseScenario(defined(scenario));
+  if (typeof scenario !== 'string') return parseScenario(withoutUndefined(scenario));
   const story = libraryDoc(scenario);
   if (story !== null) return ok(story);
   const ids = libraryList().map(({ id }) => id);
@@ -256,18 +256,18 @@ function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<Scenar
   if (!scenario.ok) return scenario;
   const faulty = checkFaults(scenario.value);
   return faulty === null
-    ? ok({ ...scenario.value, untilUs: overrides.until ?? batchEndOf(scenario.value, null) })
+    ? ok({ ...scenario.value, untilUs: overrides.until ?? headlessEndOf(scenario.value, null) })
     : fail(faulty);
 }
 
 function runVariant(
   start: ScenarioDoc,
   common: ReadOverrides,
-  variant: Changes | string,
+  variant: VariantChanges | string,
 ): Result<Variant & { readonly run: ComparedRun }> {
   const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
   if (!own.ok) return own;
-  const both = (kind: keyof Changes) => [...common[kind], ...own.value[kind]];
+  const both = (kind: keyof VariantChanges) => [...common[kind], ...own.value[kind]];
   const scenario = overridden(start, {
     ...common,
     set: both('set'),
@@ -280,7 +280,7 @@ function runVariant(
   if (!built.ok) return built;
   const engine = built.value;
   engine.advance(scenario.value.untilUs);
-  const asked = askedFor(scenario.value);
+  const asked = userCommandTexts(scenario.value);
   const refused = engine.refusals.find((refusal) => asked.has(formatTimed(refusal)));
   if (refused !== undefined) return fail(refusalLine(refused));
   const report = engine.report();

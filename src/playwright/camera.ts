@@ -7,7 +7,7 @@ const LOOK_MS = 10;
 /** After this many identical frames of a paused run, the last frame is repeated instead of taking new screenshots. */
 const STILL_FRAMES = 2;
 
-export interface Film {
+export interface FrameSink {
   /** Adds a screenshot of the page as the next frame. Returns false if it equals the previous frame. */
   shoot(): Promise<boolean>;
   /** Adds the previous frame once more. */
@@ -36,7 +36,7 @@ export class Camera implements Clock {
 
   constructor(
     private readonly raftide: RemoteApi,
-    private readonly film: Film,
+    private readonly film: FrameSink,
     private readonly frameMs: number,
   ) {
     this.running = this.run()

@@ -7,7 +7,7 @@ import type { Pointer } from './pointer.ts';
 import type { RemoteApi } from './remote.ts';
 
 /** A button or menu item that carries out an action when it is clicked. */
-export interface Offer {
+export interface ActionControl {
   readonly element: Locator;
   readonly words: string;
   /** The control's label in earlier releases. */
@@ -60,7 +60,7 @@ export class Controls {
   }
 
   /** Returns the buttons of a lesson's Your turn, once the engine has determined which are enabled. */
-  async switches(step: string): Promise<Pick<Offer, 'element' | 'words'>[]> {
+  async switches(step: string): Promise<Pick<ActionControl, 'element' | 'words'>[]> {
     await this.raftide.sentence();
     await this.rest();
     await this.settle();
@@ -183,7 +183,7 @@ export class Controls {
   }
 
   /** Finds a verb's button, or else its item in the More menu, which then stays open. Null if there is neither. */
-  async verb(step: string, id: string): Promise<Offer | null> {
+  async verb(step: string, id: string): Promise<ActionControl | null> {
     const element = this.page.locator(
       `[data-verb=${JSON.stringify(id)}], [data-more-verb=${JSON.stringify(id)}]`,
     );
@@ -202,7 +202,7 @@ export class Controls {
   }
 
   /** Opens an entity's context menu with a right click, and returns its items. */
-  async menu(step: string, ref: EntityRef): Promise<readonly Offer[]> {
+  async menu(step: string, ref: EntityRef): Promise<readonly ActionControl[]> {
     await this.click(step, await this.thing(step, ref), 'right');
     const items = this.page.getByRole('menuitem').or(this.page.locator('[data-omitted]'));
     await this.page

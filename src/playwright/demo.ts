@@ -3,10 +3,10 @@ import { must } from '../base/assert.ts';
 import type { Action } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
-import type { Showing } from '../model/page-api.ts';
+import type { ShowOptions } from '../model/page-api.ts';
 import type { RangeTable } from '../model/range.ts';
 import { formatMoment } from '../model/time.ts';
-import type { PointLine } from '../model/trade-off.ts';
+import type { CurveKind } from '../model/trade-off.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
@@ -14,16 +14,16 @@ import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import { nameOfPoint } from '../scenario/trade-off/plan.ts';
 import type { Controls } from './controls.ts';
-import { DemoError, microseconds, positive, valueOf } from './errors.ts';
-import type { Launched } from './launch.ts';
+import { DemoError, parseMicroseconds, requirePositive, unwrapOrThrow } from './errors.ts';
+import type { LaunchedPage } from './launch.ts';
 import { Presenter } from './presenter.ts';
-import type { ActionOptions, Manner } from './presenter.ts';
+import type { ActionOptions, PresenterOptions } from './presenter.ts';
 import { startRecording } from './recorder.ts';
 import type { VideoOptions } from './recorder.ts';
 import type { RemoteApi } from './remote.ts';
 import { tradeOffLink } from './trade-off-link.ts';
 
-export interface Appearance extends Omit<Showing, 'caption'> {
+export interface Appearance extends Omit<ShowOptions, 'caption'> {
   /** The size of the page, in CSS pixels. */
   readonly size?: { readonly width: number; readonly height: number };
 }
@@ -38,8 +38,8 @@ export class Demo {
 
   /** Use `openDemo` to create a demo. */
   constructor(
-    private readonly launched: Launched,
-    private readonly manner: Manner,
+    private readonly launched: LaunchedPage,
+    private readonly manner: PresenterOptions,
   ) {
     this.page = launched.page;
     this.presenter = new Presenter(this.page, manner);
@@ -58,7 +58,7 @@ export class Demo {
         `open: there is no story "${run}"${didYouMean(run, ids) || ' (raftide list has all)'}`,
       );
     }
-    valueOf('open', loaded);
+    unwrapOrThrow('open', loaded);
     const route = typeof run === 'string' ? routeOf(run) : null;
     if (
       route?.kind === 'design' &&
@@ -71,7 +71,10 @@ export class Demo {
   async show({ size, ...wanted }: Appearance): Promise<void> {
     if (size !== undefined) {
       if (this.presenter.recording !== null) throw new DemoError('size: it cannot change during a recording');
-      const [width, height] = [positive('size.width', size.width), positive('size.height', size.height)];
+      const [width, height] = [
+        requirePositive('size.width', size.width),
+        requirePositive('size.height', size.height),
+      ];
       await this.page.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
     }
     const shown = await this.raftide.show(wanted);
@@ -189,7 +192,7 @@ export class Demo {
 
   /** Types any action into the palette: `'kill process=store-1'`, or the same as an object. */
   async do(action: string | Action, options: ActionOptions = {}): Promise<string> {
-    const parsed = valueOf(
+    const parsed = unwrapOrThrow(
       'do',
       typeof action === 'string' ? parseAction(action) : parseActionObject(action),
     );
@@ -197,7 +200,7 @@ export class Demo {
     await this.controls.showEverything();
     // `continueRun` is not listed among the page's commands, and has no outcome to wait for.
     if (parsed.do === 'continueRun') {
-      valueOf('do', await this.raftide.do(parsed));
+      unwrapOrThrow('do', await this.raftide.do(parsed));
       return this.sentence();
     }
     return this.presenter.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
@@ -219,12 +222,12 @@ export class Demo {
     { zoom = false }: { readonly zoom?: boolean } = {},
   ): Promise<RangeTable> {
     const range = {
-      from: microseconds('selectRange', from) / 1e6,
-      to: microseconds('selectRange', to) / 1e6,
+      from: parseMicroseconds('selectRange', from) / 1e6,
+      to: parseMicroseconds('selectRange', to) / 1e6,
       zoom,
     };
     await this.raftide.pause();
-    const table = valueOf('selectRange', await this.raftide.selectRange(range));
+    const table = unwrapOrThrow('selectRange', await this.raftide.selectRange(range));
     await this.controls.rangeDrawn();
     return must(table, 'the table of a range');
   }
@@ -305,13 +308,13 @@ export class Demo {
         `vary: expected flags such as "--over workload.threads=1,2,4", got ${JSON.stringify(flags)}`,
       );
     await this.raftide.pause();
-    await this.open(await tradeOffLink(valueOf('vary', await this.raftide.link()), flags));
+    await this.open(await tradeOffLink(unwrapOrThrow('vary', await this.raftide.link()), flags));
     await this.controls.points('vary');
     return this.presenter.readSentence();
   }
 
   /** Clicks a point of the trade-off chart, such as `'5ms'`, which opens that point's run on the stage. */
-  async point(value: string | number, line: PointLine = 'own'): Promise<string> {
+  async point(value: string | number, line: CurveKind = 'own'): Promise<string> {
     await this.caption(null);
     await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
     return this.presenter.readSentence();
@@ -321,15 +324,15 @@ export class Demo {
 
   /** Jumps to a moment of the run, such as `'12.5s'`. */
   async seek(at: string): Promise<void> {
-    const us = microseconds('seek', at);
-    const there = valueOf('seek', await this.raftide.seek(us / 1e6));
+    const us = parseMicroseconds('seek', at);
+    const there = unwrapOrThrow('seek', await this.raftide.seek(us / 1e6));
     if (there.at < us) throw new DemoError(`seek: the run ends at ${formatMoment(there.at)}, before ${at}`);
     await this.controls.settle();
   }
 
   /** Plays for a span of simulated time. */
   async play(span: string): Promise<void> {
-    const us = microseconds('play', span);
+    const us = parseMicroseconds('play', span);
     await this.presenter.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
   }
 
@@ -338,12 +341,12 @@ export class Demo {
    * timeout.
    */
   async playTo(at: string): Promise<void> {
-    const us = microseconds('playTo', at);
+    const us = parseMicroseconds('playTo', at);
     const now = (await this.raftide.moment()).at;
     if (us < now)
       throw new DemoError(`playTo: the run is at ${formatMoment(now)}, after ${at}; seek goes back`);
     const played = await this.raftide.playUntil(us / 1e6);
-    if (!played.ok && (await this.raftide.frame())?.run === 'running') valueOf('playTo', played);
+    if (!played.ok && (await this.raftide.frame())?.run === 'running') unwrapOrThrow('playTo', played);
   }
 
   /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and returns the event's description. */
@@ -375,7 +378,7 @@ export class Demo {
 
   /** Waits without changing the page, for a span of real time, or of video time while recording. */
   async hold(span: string): Promise<void> {
-    await this.presenter.clock.wait((microseconds('hold', span) / 1_000) * this.manner.pace);
+    await this.presenter.clock.wait((parseMicroseconds('hold', span) / 1_000) * this.manner.pace);
   }
 
   /* ---- pictures and videos ----------------------------------------------------------------------------- */

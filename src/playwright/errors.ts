@@ -6,7 +6,7 @@ export class DemoError extends Error {
   override readonly name = 'DemoError';
 }
 
-export function valueOf<T>(step: string, result: Result<T>): T {
+export function unwrapOrThrow<T>(step: string, result: Result<T>): T {
   if (!result.ok) throw new DemoError(`${step}: ${result.error}`);
   return result.value;
 }
@@ -20,14 +20,14 @@ export function firstLine(error: unknown): string {
  * Parses a time with a unit into microseconds. A bare number is refused: documents would read it as microseconds, the page as seconds and
  * Playwright as milliseconds.
  */
-export function microseconds(step: string, time: unknown): number {
+export function parseMicroseconds(step: string, time: unknown): number {
   const us = typeof time === 'string' && /[^\d\s.,]/.test(time) ? parseDuration(time) : null;
   if (us === null)
     throw new DemoError(`${step}: expected a time with a unit, such as "1.5s", got ${JSON.stringify(time)}`);
   return us;
 }
 
-export function positive(name: string, value: number): number {
+export function requirePositive(name: string, value: number): number {
   if (!(Number.isFinite(value) && value > 0))
     throw new DemoError(`${name}: expected a number above 0, got ${String(value)}`);
   return value;

@@ -3,7 +3,7 @@ import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { TOOLS } from '../scenario/link/viewpoint.ts';
 import { Demo } from './demo.ts';
 import type { Appearance } from './demo.ts';
-import { DemoError, microseconds } from './errors.ts';
+import { DemoError, parseMicroseconds } from './errors.ts';
 import { launchPage } from './launch.ts';
 import type { LaunchOptions } from './launch.ts';
 
@@ -30,7 +30,7 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
   const { url: _url, page: _page, headed: _headed, ...appearance } = rest;
   if (!(Number.isFinite(pace) && pace >= 0))
     throw new DemoError(`pace: expected a number from 0 on, got ${String(pace)}`);
-  const timeoutMs = microseconds('timeout', timeout) / 1_000;
+  const timeoutMs = parseMicroseconds('timeout', timeout) / 1_000;
   const demo = new Demo(await launchPage(options, { width: 1440, height: 900 }), { pace, timeoutMs, wait });
   try {
     await demo.open(run);

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Playwright from 'playwright-core';
-import { listenWithPage } from '../cli/page-server.ts';
+import { startPageServer } from '../cli/page-server.ts';
 import { browserPath } from './chromium.mjs';
 import { DemoError, firstLine } from './errors.ts';
 
@@ -38,12 +38,15 @@ export interface LaunchOptions {
 }
 
 /** A browser page that shows Raftide. `close` ends only the browser and server that were started for it. */
-export interface Launched {
+export interface LaunchedPage {
   readonly page: Playwright.Page;
   close(): Promise<void>;
 }
 
-export async function launchPage(options: LaunchOptions, size: Playwright.ViewportSize): Promise<Launched> {
+export async function launchPage(
+  options: LaunchOptions,
+  size: Playwright.ViewportSize,
+): Promise<LaunchedPage> {
   const started: { close(): void | Promise<void> }[] = [];
   const close = async () => {
     for (const each of started.splice(0)) await each.close();
@@ -88,7 +91,7 @@ async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
 async function serveOwnPage(): Promise<{ readonly port: number; close(): void }> {
   const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'page');
   if (!existsSync(folder)) throw new DemoError('url: required, since only an installed package has the page');
-  const served = await listenWithPage(folder, 0);
+  const served = await startPageServer(folder, 0);
   if ('problem' in served) throw new DemoError(`the page cannot be served: its port ${served.problem}`);
   return served;
 }

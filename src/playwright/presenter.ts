@@ -4,8 +4,8 @@ import type { EntityRef } from '../model/inspection.ts';
 import { formatMoment } from '../model/time.ts';
 import { type Clock, REAL_TIME } from './clock.ts';
 import { Controls } from './controls.ts';
-import type { Offer } from './controls.ts';
-import { DemoError, valueOf } from './errors.ts';
+import type { ActionControl } from './controls.ts';
+import { DemoError, unwrapOrThrow } from './errors.ts';
 import { Pointer } from './pointer.ts';
 import type { Recording } from './recorder.ts';
 import { remoteApi } from './remote.ts';
@@ -26,7 +26,7 @@ export interface ActionOptions {
 }
 
 /** The options of `openDemo` that apply to every step. */
-export interface Manner {
+export interface PresenterOptions {
   readonly pace: number;
   readonly timeoutMs: number;
   readonly wait: boolean;
@@ -40,7 +40,7 @@ export class Presenter {
 
   constructor(
     page: Page,
-    private readonly manner: Manner,
+    private readonly manner: PresenterOptions,
   ) {
     const { pace, timeoutMs } = manner;
     this.raftide = remoteApi(page);
@@ -70,7 +70,7 @@ export class Presenter {
     wanted: Readonly<Record<string, unknown>> | null,
     options: ActionOptions,
   ): Promise<string> {
-    const isWanted = ({ action }: Offer) =>
+    const isWanted = ({ action }: ActionControl) =>
       action !== null &&
       Object.entries(wanted ?? {}).every(
         ([name, value]) => value === undefined || Reflect.get(action, name) === value,
@@ -107,7 +107,7 @@ export class Presenter {
     throw new DemoError(`${step}: ${ref} does not offer it now`);
   }
 
-  async take(step: string, { element, impossible }: Offer, options: ActionOptions): Promise<string> {
+  async take(step: string, { element, impossible }: ActionControl, options: ActionOptions): Promise<string> {
     if (impossible === '') return this.act(step, () => this.controls.click(step, element), options);
     await this.controls.closeMenu();
     throw new DemoError(`${step}: refused: ${impossible}`);
@@ -159,7 +159,7 @@ export class Presenter {
       const at = formatMoment((await this.raftide.moment()).at);
       throw new DemoError(`${step}: not within the timeout of ${timeoutMs / 1_000} s; the run is at ${at}`);
     }
-    return valueOf(step, done).met;
+    return unwrapOrThrow(step, done).met;
   }
 
   async sentence(): Promise<string> {
@@ -181,6 +181,6 @@ export class Presenter {
 
   private async dropCommandsAfter(step: string, seconds: number): Promise<void> {
     const later = (await this.raftide.commands()).flatMap(({ at }, index) => (at > seconds ? [index] : []));
-    for (const index of later.reverse()) valueOf(step, await this.raftide.edit(index, null));
+    for (const index of later.reverse()) unwrapOrThrow(step, await this.raftide.edit(index, null));
   }
 }

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { Camera } from './camera.ts';
-import { DemoError, firstLine, microseconds, positive } from './errors.ts';
+import { DemoError, firstLine, parseMicroseconds, requirePositive } from './errors.ts';
 import { remoteApi } from './remote.ts';
 
 export interface VideoOptions {
@@ -56,9 +56,11 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
       `record: expected a file that ends in ${Object.keys(FORMATS).join(', ')}, got ${file}`,
     );
   const lengthMs =
-    options.length === undefined ? null : positive('length', microseconds('length', options.length)) / 1_000;
-  const fps = positive('fps', options.fps ?? format.fps);
-  const width = options.width === undefined ? 'iw' : positive('width', options.width);
+    options.length === undefined
+      ? null
+      : requirePositive('length', parseMicroseconds('length', options.length)) / 1_000;
+  const fps = requirePositive('fps', options.fps ?? format.fps);
+  const width = options.width === undefined ? 'iw' : requirePositive('width', options.width);
   // Check for ffmpeg now, so that a missing one is reported before the demo and not after it.
   await ffmpeg(['-version']);
   mkdirSync(path.dirname(file), { recursive: true });

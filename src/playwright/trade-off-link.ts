@@ -3,13 +3,13 @@ import { readAddress, runAddress, scenarioAt, writeAddress } from '../scenario/l
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
 import { planVary } from '../scenario/trade-off/plan.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
-import { valueOf } from './errors.ts';
+import { unwrapOrThrow } from './errors.ts';
 
 /** Adds the flags of a trade-off to a link. The page would only warn of bad flags, so they are checked here. */
 export async function tradeOffLink(link: string, vary: string): Promise<string> {
-  const { address } = valueOf('vary', await readAddress(link));
+  const { address } = unwrapOrThrow('vary', await readAddress(link));
   const scenario = must(scenarioAt(address), 'the run of a link');
   const { point: _point, ...viewpoint } = address.kind === 'run' ? address.viewpoint : NO_VIEWPOINT;
-  valueOf('vary', planVary(scenario, viewpoint.clicks ?? [], valueOf('vary', parseVary(vary))));
-  return valueOf('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));
+  unwrapOrThrow('vary', planVary(scenario, viewpoint.clicks ?? [], unwrapOrThrow('vary', parseVary(vary))));
+  return unwrapOrThrow('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));
 }

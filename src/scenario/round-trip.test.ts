@@ -5,17 +5,17 @@ import type { Action } from '../model/command.ts';
 import { ACTIONS, formatAction, formatTimed } from './actions/index.ts';
 import { parseAction, parseTimed } from './actions/parse-action.ts';
 import { decodeLink, encodeLink } from './link/codec.ts';
-import { DEFAULT_CLUSTER, DEFAULT_CONFIG, WATCHABLE_CONFIG } from './document/defaults.ts';
+import { DEFAULT_CLUSTER, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './document/defaults.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { deflateAscii } from './link/deflate.ts';
 import { checksum } from './link/checksum.ts';
 import { encodeBase64Url } from './link/base64url.ts';
 import { libraryDoc, libraryList } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
-import { inOrder } from './document/commands.ts';
+import { sortCommands } from './document/commands.ts';
 import { parseScenario } from './document/parse.ts';
 import { RULE_IDS } from './rules/index.ts';
-import { plain, sameScenario, toSparse } from './document/sparse.ts';
+import { cloneAsJson, sameScenario, toSparse } from './document/sparse.ts';
 
 const name = fc.stringMatching(/^[a-z0-9][a-z0-9_-]{0,12}$/);
 const key = fc.stringMatching(/^[\x20-\x7e]{1,20}$/);
@@ -79,7 +79,7 @@ const config = fc
     watchable: fc.boolean(),
   })
   .map(({ tickUs, preVote, fsyncUs, watchable }) => {
-    const base = watchable ? WATCHABLE_CONFIG : DEFAULT_CONFIG;
+    const base = watchable ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG;
     return {
       ...base,
       raft: { ...base.raft, tickUs, leaderLeaseUs: tickUs * 9, preVote },
@@ -146,7 +146,7 @@ const document: fc.Arbitrary<ScenarioDoc> = fc.record({
       fc.tuple(moment, action).map(([at, what]) => ({ at, ...what })),
       { maxLength: 5 },
     )
-    .map(inOrder),
+    .map(sortCommands),
   churn: fc.array(
     fc.record({
       do: fc.constantFrom('split' as const, 'merge' as const, 'transfer' as const),
@@ -187,7 +187,7 @@ describe('what is written reads back the same', () => {
   test('a complete document is a valid sparse one', () => {
     for (const entry of libraryList()) {
       const scenario = libraryDoc(entry.id);
-      expect(scenario === null ? null : parseScenario(plain(scenario))).toEqual({
+      expect(scenario === null ? null : parseScenario(cloneAsJson(scenario))).toEqual({
         ok: true,
         value: scenario,
       });

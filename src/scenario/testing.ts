@@ -36,13 +36,13 @@ const STRANGE = [
 ];
 
 /** Returns a link with arbitrary JSON text as its payload, compressed and checksummed as {@link encodeLink} does it. */
-export async function packed(json: string): Promise<string> {
+export async function linkWithPayload(json: string): Promise<string> {
   const bytes = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
   return `${RUN}${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
 }
 
 /** Returns valid links of very different runs: a story, a story with clicks, and a custom document. */
-export async function wholeLinks(): Promise<readonly string[]> {
+export async function validLinks(): Promise<readonly string[]> {
   const scenario = must(libraryDoc('first-light'), 'first-light');
   const clicked: ScenarioDoc = {
     ...scenario,
@@ -62,7 +62,7 @@ export async function wholeLinks(): Promise<readonly string[]> {
 
 /** Returns `count` corrupted links, cycling through every kind of corruption. The same random stream gives the same links. */
 export async function badLinks(rng: Rng, count: number): Promise<readonly BadLink[]> {
-  const whole = await wholeLinks();
+  const whole = await validLinks();
   const bombs = await bombLinks();
   const json = JSON.stringify(toSparse(must(libraryDoc('owner-switch'), 'owner-switch')));
   const kinds: readonly (readonly [string, (link: string) => string | Promise<string>])[] = [
@@ -77,7 +77,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['noise as payload', () => RUN + noise(rng, 1 + rng.below(2_000))],
     ['parameters', (link) => `${link}${pick(rng, ['?', '&'])}${parameters(rng)}`],
     ['another version', (link) => link.replace('v1.', `v${rng.next()}.`)],
-    ['a signed document of nonsense', () => packed(JSON.stringify({ doc: nonsense(rng, json) }))],
+    ['a signed document of nonsense', () => linkWithPayload(JSON.stringify({ doc: nonsense(rng, json) }))],
     ['longer than links are read', (link) => link + noise(rng, LIMITS.linkChars)],
   ];
   // A few decompression bombs are enough, since each costs as much as a hundred other links.
@@ -100,7 +100,7 @@ async function bombLinks(): Promise<readonly string[]> {
       `{"doc":{"v":1,"id":"x","commands":${list(30_000, '{"at":1,"do":"resignOwner"}')}}}`,
       `{"doc":{"v":1,"id":"x","cluster":{"splitKeys":${list(200_000, '"k"')}}}}`,
       `{"doc":{"v":1,"id":"x","title":"${'\\u0000'.repeat(150_000)}"}}`,
-    ].map(packed),
+    ].map(linkWithPayload),
   );
 }
 

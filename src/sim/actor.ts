@@ -2,7 +2,7 @@ import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
 import type { LimitId } from '../model/server-limits.ts';
-import type { SometimesId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/sometimes.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 
@@ -16,7 +16,7 @@ export interface Message {
 }
 
 /** Wraps a message that was sent to a removed process, for delivery to the process that now has its address. */
-export interface Misdirected extends Message {
+export interface MisdirectedMessage extends Message {
   readonly kind: 'net.misdirected';
   readonly meantFor: ProcessId;
   readonly message: Message;
@@ -95,5 +95,5 @@ export interface Context {
   /** True if `count` is at the limit or beyond it. If so, the limit's coverage point is counted. */
   reaches(id: LimitId, count: number, region?: RegionId): boolean;
   /** Counts a coverage point for a rare case, unless `condition` is false. It leaves no trace record and changes nothing in the run. */
-  sometimes(id: SometimesId, condition?: boolean, region?: RegionId): void;
+  sometimes(id: CoveragePointId, condition?: boolean, region?: RegionId): void;
 }

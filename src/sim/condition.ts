@@ -22,7 +22,7 @@ const HEALTHY: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
  * The set of active faults, from which the condition of each link, disk, lane and clock is computed. Healing removes one fault; the effects
  * of the others remain.
  */
-export class Conditions {
+export class FaultConditions {
   private faults: readonly ActiveFault[] = [];
   /** Incremented whenever the set of faults changes, so that callers can cache what they derive from it. */
   version = 0;
@@ -53,7 +53,8 @@ export class Conditions {
       for (const effect of fault.effects) {
         if (effect.type !== 'link-cut' && effect.type !== 'link-slow' && effect.type !== 'link-lossy')
           continue;
-        if (!matches(effect.from, from, fromZone) || !matches(effect.to, to, toZone)) continue;
+        if (!matchesEndpoint(effect.from, from, fromZone) || !matchesEndpoint(effect.to, to, toZone))
+          continue;
         if (effect.type === 'link-cut') cut = true;
         else if (effect.type === 'link-slow') addUs += effect.addUs;
         else lossPpm += effect.lossPpm;
@@ -125,14 +126,14 @@ export class Conditions {
     return offset;
   }
 
-  clone(): Conditions {
-    const copy = new Conditions();
+  clone(): FaultConditions {
+    const copy = new FaultConditions();
     copy.faults = this.faults;
     copy.version = this.version;
     return copy;
   }
 }
 
-export function matches(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
+export function matchesEndpoint(endpoint: Endpoint, process: ProcessId, zone: ZoneId): boolean {
   return endpoint === process || (endpoint.startsWith('az:') && endpoint.slice(3) === zone);
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SETTLE } from '../base/settle.ts';
+import { NORMALISE } from '../base/settle.ts';
 import type { NetConfig } from '../model/config.ts';
-import type { Prospect } from './prospects.ts';
-import { runTo, sendNumbers, toy, toyWorld, type Numbered } from './toy-actor.ts';
+import type { DeliveryForecast } from './prospects.ts';
+import { runTo, sendNumbers, toyActorOf, toyWorld, type ToyMessage } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -14,7 +14,7 @@ const MS = 1_000;
  */
 function lossesBy(world: World, ms: number): number {
   runTo(world, ms * MS);
-  return toy(world, 'a').happened.filter((line) => line === 'lost b').length;
+  return toyActorOf(world, 'a').happened.filter((line) => line === 'lost b').length;
 }
 
 /** Returns a world at 10 ms, in which `a` and `b` have an open connection and empty logs. A handshake is tried every 4 ms, for 20 ms. */
@@ -23,7 +23,7 @@ function connected(net: Partial<NetConfig> = {}): World {
   runTo(world, 0);
   sendNumbers(world, 'a', 'b', 0);
   runTo(world, 10 * MS);
-  for (const id of ['a', 'b']) toy(world, id).log = [];
+  for (const id of ['a', 'b']) toyActorOf(world, id).log = [];
   return world;
 }
 
@@ -31,7 +31,7 @@ const cut = (world: World, from = 'a', to = 'b') => world.beginFault(from, [{ ty
 
 function logBy(world: World, id: string, ms: number): string[] {
   runTo(world, ms * MS);
-  return toy(world, id).happened;
+  return toyActorOf(world, id).happened;
 }
 
 test('messages wait behind a cut, and arrive in order when it heals', () => {
@@ -143,7 +143,7 @@ test.each([
   world.restart('b');
   act(world);
   expect(logBy(world, 'a', 25)).toEqual(log);
-  expect([lossesBy(world, 200), toy(world, 'b').happened]).toEqual([1, ['start with nothing']]);
+  expect([lossesBy(world, 200), toyActorOf(world, 'b').happened]).toEqual([1, ['start with nothing']]);
 });
 
 test('under any faults, messages keep their order, are never lost unnoticed, and never reach a later process', () => {
@@ -166,11 +166,11 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
       const world = connected({ backlogMessages: 4 });
       const b = world.process('b');
       const sent: { life: number | null; breaks: number }[] = [];
-      const fates = new Map<number, Prospect>();
+      const fates = new Map<number, DeliveryForecast>();
       const received: number[] = [];
       let breaks = 0;
       world.onDelivered = ({ to, message }, prospect) => {
-        const { n } = message as Numbered;
+        const { n } = message as ToyMessage;
         if (to !== 'b') return;
         fates.set(n, prospect);
         if (prospect !== 'arrives' || b.health !== 'up') return;
@@ -223,8 +223,8 @@ test('a lost packet breaks the connection at once, and what follows on it is los
   sendNumbers(world, 'a', 'b', 2, 3);
   runTo(world, 20 * MS);
   expect(reasons).toEqual(['loss.on-the-way', 'loss.connection-stalled', 'loss.connection-stalled']);
-  expect(toy(world, 'a').happened).toContain('lost b');
-  expect(toy(world, 'b').happened).toContain('lost a');
+  expect(toyActorOf(world, 'a').happened).toContain('lost b');
+  expect(toyActorOf(world, 'b').happened).toContain('lost a');
 });
 
 test('a message to a process that is down is refused and the sender is told', () => {
@@ -233,8 +233,8 @@ test('a message to a process that is down is refused and the sender is told', ()
   world.external(() => world.kill('b'));
   sendNumbers(world, 'a', 'b', 1);
   runTo(world, 50 * MS);
-  expect(toy(world, 'a').happened).toContain('lost b');
-  expect(toy(world, 'b').happened).not.toContain('1 from a');
+  expect(toyActorOf(world, 'a').happened).toContain('lost b');
+  expect(toyActorOf(world, 'b').happened).not.toContain('1 from a');
 });
 
 test.each([
@@ -267,8 +267,8 @@ test('a pause beyond the keepalive breaks an idle connection, and answers no han
   world.external(() => world.resume('b'));
   sendNumbers(world, 'b', 'a', 4);
   expect(lossesBy(world, 300)).toBe(2);
-  expect(toy(world, 'b').happened.slice(1)).toEqual(['lost a', '3 from a']);
-  expect(toy(world, 'a').happened).not.toContain('4 from b');
+  expect(toyActorOf(world, 'b').happened.slice(1)).toEqual(['lost a', '3 from a']);
+  expect(toyActorOf(world, 'a').happened).not.toContain('4 from b');
 });
 
 test('each pause has the whole keepalive timeout, and a short one loses nothing', () => {
@@ -278,7 +278,7 @@ test('each pause has the whole keepalive timeout, and a short one loses nothing'
   runTo(world, 30 * MS);
   world.external(() => world.resume('b'));
   runTo(world, 40 * MS);
-  expect(toy(world, 'b').happened).toContain('1 from a');
+  expect(toyActorOf(world, 'b').happened).toContain('1 from a');
   world.external(() => world.pause('b'));
   expect([lossesBy(world, 89), lossesBy(world, 91)]).toEqual([0, 1]);
 });
@@ -336,13 +336,13 @@ test('times of a connection that have passed say nothing: a world that forgets t
       sendNumbers(world, 'a', 'b', round, round);
       sendNumbers(world, 'b', 'a', round);
     }
-    settled[SETTLE]();
+    settled[NORMALISE]();
   }
   for (const world of worlds) runTo(world, 100 * MS);
   expect(settled.fingerprint.hex()).toBe(other.fingerprint.hex());
-  expect(toy(settled, 'b').happened).toEqual(toy(other, 'b').happened);
-  expect(toy(other, 'b').happened.length).toBeGreaterThan(80);
-  settled[SETTLE]();
+  expect(toyActorOf(settled, 'b').happened).toEqual(toyActorOf(other, 'b').happened);
+  expect(toyActorOf(other, 'b').happened.length).toBeGreaterThan(80);
+  settled[NORMALISE]();
   const timesOf = ({
     lastDueAt,
     freeAt,

@@ -3,14 +3,14 @@ import type { SimTime } from '../model/time.ts';
 import type { Message, Timer } from './actor.ts';
 
 /** An entry of the world's queue. Frozen: keyframes share it. `seq` orders entries of one moment. */
-export type Item = Delivery | LocalItem;
+export type QueueItem = Delivery | LocalItem;
 
 /**
  * What happens to a message if nothing else stops it. `lost`: like a packet that is never resent, it breaks its connection, and later
  * messages on that are lost too. `discarded`: only this message is dropped. `buffered`: it has reached the machine of a paused process, so
  * no cut can stop it.
  */
-export type Fate = 'arrives' | 'lost' | 'discarded' | 'buffered';
+export type MessageOutcome = 'arrives' | 'lost' | 'discarded' | 'buffered';
 
 export interface Delivery {
   readonly type: 'deliver';
@@ -25,7 +25,7 @@ export interface Delivery {
   readonly dueAt: SimTime;
   readonly epoch: number;
   /** Whether the message will be lost. Decided at sending, or by a user's action in flight, and applied when the message is due. */
-  readonly fate: Fate;
+  readonly fate: MessageOutcome;
   /**
    * True if the message was added to the traffic totals at sending, because its path was clear. Any other message counts only if it
    * arrives.

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { numbered, runTo, toy, toyWorld } from './toy-actor.ts';
+import { toyMessage, runTo, toyActorOf, toyWorld } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -10,13 +10,13 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
   runTo(world, 0);
   world.external(() => {
     const a = world.process('a');
-    for (const n of [1, 2, 3]) world.write(a, numbered(n), 100);
-    for (const n of [4, 5]) world.enqueue(a, 'apply', numbered(n), 1_000);
-    world.enqueue(a, 'cdc', numbered(6), 1_000);
+    for (const n of [1, 2, 3]) world.write(a, toyMessage(n), 100);
+    for (const n of [4, 5]) world.enqueue(a, 'apply', toyMessage(n), 1_000);
+    world.enqueue(a, 'cdc', toyMessage(6), 1_000);
   });
   expect(world.process('a').disk.depth).toBe(3);
   runTo(world, 20 * MS);
-  const { log } = toy(world, 'a');
+  const { log } = toyActorOf(world, 'a');
   const order = (pattern: string): string[] =>
     log.filter((line) => line.includes(pattern)).map((line) => line.split(' ')[2] ?? '');
   expect(order('written')).toEqual(['1', '2', '3']);
@@ -29,21 +29,21 @@ test('disk and lanes are mailboxes: in order, one at a time, independent of each
 test('with group commit, writes that arrive during an fsync share the next one, and a crash loses them together', () => {
   const world = toyWorld(1);
   runTo(world, 0);
-  Object.assign(toy(world, 'a'), { groupCommit: true });
+  Object.assign(toyActorOf(world, 'a'), { groupCommit: true });
   const write = (...numbers: number[]) =>
-    world.external(() => numbers.forEach((n) => world.write(world.process('a'), numbered(n), 100)));
+    world.external(() => numbers.forEach((n) => world.write(world.process('a'), toyMessage(n), 100)));
   world.external(() => world.beginFault('slow', [{ type: 'disk-slow', process: 'a', addUs: 100 * MS }]));
   write(1, 2, 3);
   runTo(world, 150 * MS);
-  expect(toy(world, 'a').durable).toEqual([1]);
+  expect(toyActorOf(world, 'a').durable).toEqual([1]);
   write(4, 5);
   runTo(world, 250 * MS);
-  expect(toy(world, 'a').durable).toEqual([1, 2, 3]);
+  expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3]);
   world.external(() => world.kill('a'));
   world.external(() => world.restart('a'));
   write(6);
   runTo(world, S);
-  expect(toy(world, 'a').durable).toEqual([1, 2, 3, 6]);
+  expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3, 6]);
 });
 
 test('a stalled disk completes nothing until it is healed, then goes on in order', () => {
@@ -51,13 +51,13 @@ test('a stalled disk completes nothing until it is healed, then goes on in order
   runTo(world, 0);
   world.external(() => {
     world.beginFault('stall', [{ type: 'disk-stalled', process: 'a' }]);
-    for (const n of [1, 2, 3]) world.write(world.process('a'), numbered(n), 100);
+    for (const n of [1, 2, 3]) world.write(world.process('a'), toyMessage(n), 100);
   });
   runTo(world, 500 * MS);
-  expect(toy(world, 'a').durable).toEqual([]);
+  expect(toyActorOf(world, 'a').durable).toEqual([]);
   world.external(() => world.healFault('stall'));
   runTo(world, S);
-  expect(toy(world, 'a').durable).toEqual([1, 2, 3]);
+  expect(toyActorOf(world, 'a').durable).toEqual([1, 2, 3]);
 });
 
 test('a slow disk takes longer, and a stalled lane holds only that lane', () => {
@@ -67,18 +67,18 @@ test('a slow disk takes longer, and a stalled lane holds only that lane', () => 
     world.beginFault('slow', [{ type: 'disk-slow', process: 'a', addUs: 30_000 }]);
     world.beginFault('lane', [{ type: 'lane-stalled', process: 'a', lane: 'apply' }]);
     const a = world.process('a');
-    world.write(a, numbered(1), 100);
-    world.enqueue(a, 'apply', numbered(2), 100);
-    world.enqueue(a, 'cdc', numbered(3), 100);
+    world.write(a, toyMessage(1), 100);
+    world.enqueue(a, 'apply', toyMessage(2), 100);
+    world.enqueue(a, 'cdc', toyMessage(3), 100);
   });
   runTo(world, 100 * MS);
-  const { log, happened } = toy(world, 'a');
+  const { log, happened } = toyActorOf(world, 'a');
   expect(Number(log.find((line) => line.includes('written'))?.split(' ')[0])).toBeGreaterThanOrEqual(30_300);
   expect(happened).toContain('cdc 3');
   expect(happened).not.toContain('apply 2');
   world.external(() => world.healFault('lane'));
   runTo(world, 200 * MS);
-  expect(toy(world, 'a').happened).toContain('apply 2');
+  expect(toyActorOf(world, 'a').happened).toContain('apply 2');
 });
 
 describe('a lane stalled for one tag', () => {
@@ -88,10 +88,10 @@ describe('a lane stalled for one tag', () => {
   };
   const queue = (world: World, ...work: readonly (readonly [number, string])[]): void =>
     world.external(() => {
-      for (const [n, tag] of work) world.enqueue(world.process('a'), 'apply', numbered(n), 100, tag);
+      for (const [n, tag] of work) world.enqueue(world.process('a'), 'apply', toyMessage(n), 100, tag);
     });
   const applied = (world: World): string[] =>
-    toy(world, 'a').happened.filter((line) => line.startsWith('apply'));
+    toyActorOf(world, 'a').happened.filter((line) => line.startsWith('apply'));
 
   test('lets the others pass; what it held goes on first and in order', () => {
     const world = toyWorld(1);
@@ -115,7 +115,7 @@ describe('a lane stalled for one tag', () => {
     queue(world, [1, 'region:3'], [2, 'region:4']);
     stall(world, 'f', 'region:3');
     runTo(world, 10 * MS);
-    expect(toy(world, 'a').log.filter((line) => line.includes('apply'))).toEqual(['200 apply 2']);
+    expect(toyActorOf(world, 'a').log.filter((line) => line.includes('apply'))).toEqual(['200 apply 2']);
     world.external(() => world.healFault('f'));
     runTo(world, 20 * MS);
     expect(applied(world)).toEqual(['apply 2', 'apply 1']);
@@ -175,9 +175,9 @@ describe('a lane stalled for one tag', () => {
         [2, 'scan/1'],
         [3, 'scanner'],
       ] as const)
-        world.enqueue(a, lane, numbered(n), 100, 't');
+        world.enqueue(a, lane, toyMessage(n), 100, 't');
     });
     runTo(world, 10 * MS);
-    expect(toy(world, 'a').happened.slice(1)).toEqual(['scanner 3']);
+    expect(toyActorOf(world, 'a').happened.slice(1)).toEqual(['scanner 3']);
   });
 });

@@ -76,7 +76,7 @@ export function onLaneDone(world: World, process: Process, item: LocalItem, ctx:
 }
 
 /** Resumes the lane work that was set aside, if its tag is no longer stalled. */
-export function recallAside(world: World, process: Process): void {
+export function resumeStalledWork(world: World, process: Process): void {
   for (const [name, lane] of process.lanes) {
     if (lane.asideDepth === 0) continue;
     lane.recall((tag) => isTagStalled(world, process, name, tag));

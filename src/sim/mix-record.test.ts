@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { Fingerprint } from '../base/hash.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { TS_ZERO } from '../model/ts.ts';
-import { mixRecord } from './mix-record.ts';
+import { hashTraceRecord } from './mix-record.ts';
 
 function fingerprintOf(...events: readonly TraceEvent[]): string {
   const fingerprint = new Fingerprint();
-  for (const event of events) mixRecord(fingerprint, 1_000, 'store-1', event);
+  for (const event of events) hashTraceRecord(fingerprint, 1_000, 'store-1', event);
   return fingerprint.hex();
 }
 

@@ -1,17 +1,22 @@
 import { assert } from '../base/assert.ts';
 import type { Fingerprint } from '../base/hash.ts';
-import { EXPLANATIONS } from '../model/explanations.ts';
+import { UNHASHED_TRACE_PARTS } from '../model/explanations.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent } from '../model/trace.ts';
 
-const UNHASHED = new Map<string, 'record' | readonly string[]>(Object.entries(EXPLANATIONS));
+const UNHASHED = new Map<string, 'record' | readonly string[]>(Object.entries(UNHASHED_TRACE_PARTS));
 
 /**
  * Hashes a trace record into the fingerprint: its time, its process, and its fields in the order in which they were written. Records and
  * fields that only explain are left out.
  */
-export function mixRecord(fingerprint: Fingerprint, at: SimTime, by: ProcessId, event: TraceEvent): void {
+export function hashTraceRecord(
+  fingerprint: Fingerprint,
+  at: SimTime,
+  by: ProcessId,
+  event: TraceEvent,
+): void {
   const unhashed = UNHASHED.get(event.kind);
   if (unhashed === 'record') return;
   fingerprint.number(at);

@@ -16,7 +16,7 @@ import type { Process } from './process.ts';
  * While it is closed or open, a message that cannot pass waits in the backlog. On a dead one all messages are lost. A reset or a timeout
  * closes it from any state, and the actors learn of that by `disconnected`.
  */
-export class Direction {
+export class ConnectionDirection {
   /** Incremented when the connection breaks; a message of an older epoch is lost. */
   epoch = 0;
   state: 'closed' | 'open' | 'half-open' | 'dead' = 'closed';
@@ -51,8 +51,8 @@ export class Direction {
     if (this.freeAt <= now) this.freeAt = 0;
   }
 
-  clone(): Direction {
-    const copy = new Direction(this.rng.clone());
+  clone(): ConnectionDirection {
+    const copy = new ConnectionDirection(this.rng.clone());
     copy.epoch = this.epoch;
     copy.state = this.state;
     copy.backlog = this.backlog.slice();
@@ -87,7 +87,7 @@ export function baseLatencyUs(
  */
 export function arrivalAt(
   net: NetConfig,
-  direction: Direction,
+  direction: ConnectionDirection,
   latencyUs: number,
   condition: LinkCondition,
   bytes: number,

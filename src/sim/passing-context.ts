@@ -2,13 +2,13 @@ import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
 import type { LimitId } from '../model/server-limits.ts';
-import type { SometimesId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/sometimes.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 
 /** A `Context` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
-export class PassingContext implements Context {
+export class ForwardingContext implements Context {
   protected readonly ctx: Context;
 
   constructor(ctx: Context) {
@@ -67,7 +67,7 @@ export class PassingContext implements Context {
     return this.ctx.reaches(id, count, region);
   }
 
-  sometimes(id: SometimesId, condition?: boolean, region?: RegionId): void {
+  sometimes(id: CoveragePointId, condition?: boolean, region?: RegionId): void {
     this.ctx.sometimes(id, condition, region);
   }
 }

@@ -5,8 +5,8 @@ import type { ProcessHealth } from '../model/frame.ts';
 import type { ProcessKind } from '../model/servers.ts';
 import type { SimTime } from '../model/time.ts';
 import type { Actor, Work } from './actor.ts';
-import type { Direction } from './network.ts';
-import type { Item } from './item.ts';
+import type { ConnectionDirection } from './network.ts';
+import type { QueueItem } from './item.ts';
 
 /** One piece of work in a disk's or lane's queue. `tag` names its owner, such as `region:3`, or is ''. */
 export interface MailboxEntry {
@@ -142,12 +142,12 @@ export class Process {
   disk = new Mailbox();
   lanes = new Map<string, Mailbox>();
   streams = new Map<string, Rng>();
-  out = new Map<ProcessId, Direction>();
+  out = new Map<ProcessId, ConnectionDirection>();
   /**
    * The items that arrived while the process was paused, or finished while its disk or lane was stalled. They are handled in order on
    * release.
    */
-  held: Item[] = [];
+  held: QueueItem[] = [];
   /** Duration of the newest fsync, µs; null before the first. */
   fsyncUs: number | null = null;
   /** The bytes that the process has sent to or received from other zones, across all restarts. */

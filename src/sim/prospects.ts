@@ -1,24 +1,25 @@
 import { serverKind } from '../model/servers.ts';
-import type { Loss } from '../model/words/servers.ts';
+import type { MessageLossReason } from '../model/words/servers.ts';
 import type { Delivery } from './item.ts';
-import type { Direction } from './network.ts';
+import type { ConnectionDirection } from './network.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
 /* What the network would do with a message now. Nothing here changes the world, so frames may ask too. */
 
 /** A message arrives, waits in its connection's backlog, or is lost for a reason. */
-export type Prospect = 'arrives' | 'waits' | Loss;
+export type DeliveryForecast = 'arrives' | 'waits' | MessageLossReason;
 
-export const isLoss = (prospect: Prospect): prospect is Loss => typeof prospect !== 'string';
+export const isLoss = (prospect: DeliveryForecast): prospect is MessageLossReason =>
+  typeof prospect !== 'string';
 
-export function prospectOf(
+export function forecastDelivery(
   world: World,
   { epoch, fate }: Pick<Delivery, 'epoch' | 'fate'>,
   from: Process,
   to: Process,
-  direction: Direction,
-): Prospect {
+  direction: ConnectionDirection,
+): DeliveryForecast {
   const { state, backlog } = direction;
   if (direction.epoch !== epoch) return ['loss.connection-broken'];
   if (fate === 'buffered') return 'arrives';
@@ -36,7 +37,7 @@ export function prospectOf(
  * True if a message cannot pass now. An open connection needs only its own direction uncut. A handshake also needs the return path and,
  * with gRPC, a receiver that is not paused.
  */
-export function isBlocked(world: World, from: Process, to: Process, { state }: Direction): boolean {
+export function isBlocked(world: World, from: Process, to: Process, { state }: ConnectionDirection): boolean {
   if (isCut(world, from, to)) return true;
   return state === 'closed' && (isCut(world, to, from) || (to.health === 'paused' && hasKeepalive(from, to)));
 }
@@ -50,7 +51,12 @@ export function hasKeepalive(a: Process, b: Process): boolean {
 }
 
 /** True if the link is clear again, but messages still wait for the next handshake attempt. */
-export function isReconnecting(world: World, from: Process, to: Process, direction: Direction): boolean {
+export function isReconnecting(
+  world: World,
+  from: Process,
+  to: Process,
+  direction: ConnectionDirection,
+): boolean {
   const { state, backlog } = direction;
   return state === 'closed' && backlog.length > 0 && !isBlocked(world, from, to, direction);
 }

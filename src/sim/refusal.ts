@@ -11,7 +11,7 @@ interface Write {
 }
 
 /** Returns the error with which a fault makes this kind of server refuse a write, and traces it; null if the write may go ahead. */
-export function refuse<K extends ProcessKind>(
+export function injectedWriteError<K extends ProcessKind>(
   kind: K,
   { changefeed, is, bytes }: Write,
   ctx: Context,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { delayMessage, dropMessage, duplicateMessage } from './tamper.ts';
-import { numbered, toy, toyWorld } from './toy-actor.ts';
+import { toyMessage, toyActorOf, toyWorld } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -10,8 +10,8 @@ function onTheirWay(): World {
   const world = toyWorld(3, 1, { jitterUs: 0 });
   world.runUntil(0, Infinity);
   world.external(() => {
-    for (const n of [1, 2, 3]) world.send(world.process('a'), 'b', numbered(n));
-    world.send(world.process('a'), 'c', numbered(4));
+    for (const n of [1, 2, 3]) world.send(world.process('a'), 'b', toyMessage(n));
+    world.send(world.process('a'), 'c', toyMessage(4));
   });
   return world;
 }
@@ -24,12 +24,12 @@ function seqOf(world: World, n: number): number {
 
 function received(world: World, by: string): string[] {
   world.runUntil(world.now + 100 * MS, Infinity);
-  return toy(world, by).happened.slice(1);
+  return toyActorOf(world, by).happened.slice(1);
 }
 
 function arrivalOf(world: World, by: string, n: number): number {
   return Number(
-    toy(world, by)
+    toyActorOf(world, by)
       .log.find((line) => line.endsWith(` ${n} from a`))
       ?.split(' ')[0],
   );
@@ -58,7 +58,7 @@ test('a delayed message holds back what was sent behind it on its connection, no
   const world = onTheirWay();
   world.external(() => {
     delayMessage(world, seqOf(world, 2), 20 * MS);
-    world.send(world.process('a'), 'b', numbered(5));
+    world.send(world.process('a'), 'b', toyMessage(5));
   });
   expect(received(world, 'b')).toEqual(['1 from a', '2 from a', '3 from a', '5 from a']);
   const late = arrivalOf(plain, 'b', 2) + 20 * MS;

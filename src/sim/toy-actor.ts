@@ -7,13 +7,13 @@ import { World } from './world.ts';
 import type { WorldConfig } from './world.ts';
 
 /** A numbered message, timer or piece of work for tests of the kernel. Tests only. */
-export interface Numbered {
+export interface ToyMessage {
   readonly kind: 'toy';
   readonly n: number;
   readonly bytes: number;
 }
 
-export function numbered(n: number, bytes = 100): Numbered {
+export function toyMessage(n: number, bytes = 100): ToyMessage {
   return { kind: 'toy', n, bytes };
 }
 
@@ -32,39 +32,39 @@ export class ToyActor implements Actor {
 
   start(ctx: Context): void {
     this.note(ctx, `start with ${this.durable.join(' ') || 'nothing'}`);
-    if (this.chatter.length > 0) ctx.setTimer(1, numbered(-1));
+    if (this.chatter.length > 0) ctx.setTimer(1, toyMessage(-1));
   }
 
   receive(from: ProcessId, message: Message, ctx: Context): void {
-    const { n } = message as Numbered;
+    const { n } = message as ToyMessage;
     this.note(ctx, `${n} from ${from}`);
-    if (n < this.echoBelow) ctx.send(from, numbered(n + 1000));
+    if (n < this.echoBelow) ctx.send(from, toyMessage(n + 1000));
   }
 
   timer(timer: Timer, ctx: Context): void {
-    const { n } = timer as Numbered;
+    const { n } = timer as ToyMessage;
     if (n !== -1) {
       this.note(ctx, `timer ${n}`);
       return;
     }
     const rng = ctx.rng('chatter');
     for (const peer of this.chatter) {
-      const next = numbered(this.sent++, rng.between(10, 5_000));
+      const next = toyMessage(this.sent++, rng.between(10, 5_000));
       ctx.send(peer, next);
       if (rng.chance(1, 3)) ctx.write(next, next.bytes);
       if (rng.chance(1, 3)) ctx.enqueue('work', next, rng.below(500));
     }
-    ctx.setTimer(rng.between(50, 2_000), numbered(-1));
+    ctx.setTimer(rng.between(50, 2_000), toyMessage(-1));
   }
 
   written(work: Work, ctx: Context): void {
-    const { n } = work as Numbered;
+    const { n } = work as ToyMessage;
     this.durable = [...this.durable, n];
     this.note(ctx, `written ${n}`);
   }
 
   worked(lane: string, work: Work, ctx: Context): void {
-    this.note(ctx, `${lane} ${(work as Numbered).n}`);
+    this.note(ctx, `${lane} ${(work as ToyMessage).n}`);
   }
 
   disconnected(peer: ProcessId, ctx: Context): void {
@@ -132,7 +132,7 @@ export function toyWorld(count: number, seed = 1, net: Partial<NetConfig> = {}):
   return world;
 }
 
-export function toy(world: World, id: ProcessId): ToyActor {
+export function toyActorOf(world: World, id: ProcessId): ToyActor {
   const { actor } = world.process(id);
   if (!(actor instanceof ToyActor)) throw new TypeError(`${id} is not a toy`);
   return actor;
@@ -146,7 +146,7 @@ export function sendNumbers(
   ...numbers: readonly number[]
 ): void {
   world.external(() => {
-    for (const n of numbers) world.send(world.process(from), to, numbered(n));
+    for (const n of numbers) world.send(world.process(from), to, toyMessage(n));
   });
 }
 

@@ -3,7 +3,7 @@ import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
 import { type LimitId, limitIn } from '../model/server-limits.ts';
-import type { SometimesId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/sometimes.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
@@ -82,7 +82,7 @@ export class WorldContext implements Context {
     return true;
   }
 
-  sometimes(id: SometimesId, condition = true, region?: RegionId): void {
+  sometimes(id: CoveragePointId, condition = true, region?: RegionId): void {
     if (condition) this.world.countSometimes(id, this.self, region ?? null);
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { AssertionError, Panic } from '../base/assert.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { handAddressOver } from './connections.ts';
-import { numbered, runTo, sendNumbers, toy, toyWorld } from './toy-actor.ts';
+import { toyMessage, runTo, sendNumbers, toyActorOf, toyWorld } from './toy-actor.ts';
 import type { World } from './world.ts';
 
 const MS = 1_000;
@@ -12,7 +12,7 @@ const S = 1_000_000;
 function busyWorld(seed: number): World {
   const world = toyWorld(4, seed);
   const ids = ['a', 'b', 'c', 'd'];
-  for (const id of ids) toy(world, id).chatter = ids.filter((other) => other !== id);
+  for (const id of ids) toyActorOf(world, id).chatter = ids.filter((other) => other !== id);
   return world;
 }
 
@@ -20,7 +20,7 @@ describe('a process that finds its own state broken', () => {
   const breaking = (error: Error): World => {
     const world = busyWorld(5);
     runTo(world, 5 * MS);
-    toy(world, 'b').timer = () => {
+    toyActorOf(world, 'b').timer = () => {
       throw error;
     };
     return world;
@@ -50,7 +50,8 @@ test('who takes an address over gets what was meant for each former holder, mark
   handAddressOver(world, 'b', 'c');
   handAddressOver(world, 'c', 'd');
   const got: unknown[] = [];
-  toy(world, 'd').receive = (_, message) => void got.push('meantFor' in message ? message.meantFor : null);
+  toyActorOf(world, 'd').receive = (_, message) =>
+    void got.push('meantFor' in message ? message.meantFor : null);
   for (const to of ['b', 'c', 'd']) sendNumbers(world, 'a', to, 1);
   runTo(world, S);
   expect(got).toEqual(['b', 'c', null]);
@@ -62,13 +63,18 @@ describe('order', () => {
     runTo(world, 0);
     world.external(() => {
       const a = world.process('a');
-      world.setTimer(a, 50, numbered(1));
-      world.setTimer(a, 20, numbered(2));
-      world.setTimer(a, 50, numbered(3));
-      world.setTimer(a, 20, numbered(4));
+      world.setTimer(a, 50, toyMessage(1));
+      world.setTimer(a, 20, toyMessage(2));
+      world.setTimer(a, 50, toyMessage(3));
+      world.setTimer(a, 20, toyMessage(4));
     });
     runTo(world, 100);
-    expect(toy(world, 'a').log.slice(1)).toEqual(['20 timer 2', '20 timer 4', '50 timer 1', '50 timer 3']);
+    expect(toyActorOf(world, 'a').log.slice(1)).toEqual([
+      '20 timer 2',
+      '20 timer 4',
+      '50 timer 1',
+      '50 timer 3',
+    ]);
     expect(world.now).toBe(100);
   });
 
@@ -79,7 +85,7 @@ describe('order', () => {
       runTo(world, world.now + 40);
     }
     runTo(world, S);
-    const numbers = toy(world, 'b')
+    const numbers = toyActorOf(world, 'b')
       .happened.slice(1)
       .map((line) => Number(line.split(' ')[0]));
     expect(numbers).toEqual(Array.from({ length: 200 }, (_, n) => n));
@@ -146,7 +152,7 @@ describe('determinism', () => {
     expect(copy.fingerprint.hex()).toBe(world.fingerprint.hex());
     expect(copy.handled).toBe(world.handled);
     expect(records.length).toBeGreaterThan(100);
-    expect(toy(copy, 'c').log).toEqual(toy(world, 'c').log);
+    expect(toyActorOf(copy, 'c').log).toEqual(toyActorOf(world, 'c').log);
   });
 
   test('running a clone does not disturb the original', () => {
@@ -176,7 +182,7 @@ describe('determinism', () => {
       if (lossPpm > 0 || cut) world.external(() => world.healFault('f'));
       sendNumbers(world, 'a', 'b', 2);
       runTo(world, 200 * MS);
-      return toy(world, 'b').log.filter((line) => line.includes(' 2 from'));
+      return toyActorOf(world, 'b').log.filter((line) => line.includes(' 2 from'));
     };
     expect(arrivals(0, false)).toHaveLength(1);
     expect(arrivals(1_000_000, false)).toEqual(arrivals(0, false));
@@ -188,7 +194,7 @@ describe('determinism', () => {
       const world = toyWorld(count, 6);
       sendNumbers(world, 'a', 'b', 1, 2, 3);
       runTo(world, 100 * MS);
-      return toy(world, 'b').log;
+      return toyActorOf(world, 'b').log;
     });
     expect(logs[1]).toEqual(logs[0]);
   });
@@ -199,7 +205,7 @@ describe('processes', () => {
     const world = toyWorld(2, 2, { connectTimeoutUs: 50 * MS });
     runTo(world, 0);
     world.external(() => {
-      world.setTimer(world.process('b'), 5 * MS, numbered(7));
+      world.setTimer(world.process('b'), 5 * MS, toyMessage(7));
       world.pause('b');
     });
     for (let n = 0; n < 20; n++) {
@@ -207,11 +213,11 @@ describe('processes', () => {
       runTo(world, world.now + 300);
     }
     runTo(world, 30 * MS);
-    expect(toy(world, 'b').happened).toEqual(['start with nothing']);
+    expect(toyActorOf(world, 'b').happened).toEqual(['start with nothing']);
     sendNumbers(world, 'a', 'b', 20);
     world.external(() => world.resume('b'));
     runTo(world, 60 * MS);
-    const { happened } = toy(world, 'b');
+    const { happened } = toyActorOf(world, 'b');
     const numbers = happened
       .filter((line) => line.endsWith('from a'))
       .map((line) => Number(line.split(' ')[0]));
@@ -224,26 +230,26 @@ describe('processes', () => {
     runTo(world, 0);
     world.external(() => {
       const b = world.process('b');
-      world.write(b, numbered(1), 100);
-      world.write(b, numbered(2), 100);
-      world.setTimer(b, 20 * MS, numbered(3));
+      world.write(b, toyMessage(1), 100);
+      world.write(b, toyMessage(2), 100);
+      world.setTimer(b, 20 * MS, toyMessage(3));
     });
     // One fsync takes between 300 µs and about 1 ms here.
-    while (toy(world, 'b').durable.length === 0) runTo(world, world.now + 10);
+    while (toyActorOf(world, 'b').durable.length === 0) runTo(world, world.now + 10);
     world.external(() => {
-      world.enqueue(world.process('b'), 'work', numbered(4), 5 * MS);
+      world.enqueue(world.process('b'), 'work', toyMessage(4), 5 * MS);
       world.kill('b');
     });
     runTo(world, 10 * MS);
     world.external(() => world.restart('b'));
     runTo(world, 100 * MS);
-    expect(toy(world, 'b').durable).toEqual([1]);
-    expect(toy(world, 'b').happened).toEqual(['start with 1']);
+    expect(toyActorOf(world, 'b').durable).toEqual([1]);
+    expect(toyActorOf(world, 'b').happened).toEqual(['start with 1']);
     expect(world.process('b').incarnation).toBe(2);
     // A disk queue that was busy when its process died must work again after the restart.
-    world.external(() => world.write(world.process('b'), numbered(5), 100));
+    world.external(() => world.write(world.process('b'), toyMessage(5), 100));
     runTo(world, 200 * MS);
-    expect(toy(world, 'b').durable).toEqual([1, 5]);
+    expect(toyActorOf(world, 'b').durable).toEqual([1, 5]);
   });
 
   test('what a process sent before it died still arrives, and the reset comes behind it', () => {
@@ -252,7 +258,7 @@ describe('processes', () => {
     sendNumbers(world, 'a', 'b', 1, 2);
     world.external(() => world.kill('a'));
     runTo(world, 50 * MS);
-    expect(toy(world, 'b').happened.slice(1)).toEqual(['1 from a', '2 from a', 'lost a']);
+    expect(toyActorOf(world, 'b').happened.slice(1)).toEqual(['1 from a', '2 from a', 'lost a']);
   });
 });
 
@@ -264,7 +270,7 @@ describe('faults', () => {
       const sentAt = world.now;
       sendNumbers(world, 'a', 'b', n);
       runTo(world, sentAt + 100 * MS);
-      const line = toy(world, 'b').log.find((entry) => entry.endsWith(` ${n} from a`));
+      const line = toyActorOf(world, 'b').log.find((entry) => entry.endsWith(` ${n} from a`));
       return Number(line?.split(' ')[0]) - sentAt;
     };
     const healthy = latencyOf(1);
@@ -307,17 +313,17 @@ describe('faults', () => {
     sendNumbers(world, 'a', 'c', 2);
     sendNumbers(world, 'a', 'd', 3);
     runTo(world, 20 * MS);
-    expect(toy(world, 'b').happened).toEqual(['start with nothing']);
-    expect(toy(world, 'c').happened).toEqual(['start with nothing']);
-    expect(toy(world, 'd').happened).toContain('3 from a');
+    expect(toyActorOf(world, 'b').happened).toEqual(['start with nothing']);
+    expect(toyActorOf(world, 'c').happened).toEqual(['start with nothing']);
+    expect(toyActorOf(world, 'd').happened).toContain('3 from a');
   });
 });
 
 test('an answer to the console goes nowhere, and an order is handled at once', () => {
   const world = toyWorld(1);
   runTo(world, 0);
-  toy(world, 'a').echoBelow = 10;
-  world.external(() => world.inject('a', numbered(5)));
-  expect(toy(world, 'a').happened).toContain('5 from console');
+  toyActorOf(world, 'a').echoBelow = 10;
+  world.external(() => world.inject('a', toyMessage(5)));
+  expect(toyActorOf(world, 'a').happened).toContain('5 from console');
   expect(world.flights()).toEqual([]);
 });

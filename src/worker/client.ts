@@ -4,16 +4,23 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
 import type { FramePacket, PackedCalls, PackedMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
-import { watchLifeline } from './lifeline.ts';
-import type { Changed, EngineCalls, Loaded, Moved, Refused, TraceFormat } from './protocol.ts';
+import { watchLivenessLock } from './lifeline.ts';
+import type {
+  EditReply,
+  EngineCalls,
+  LoadReply,
+  AdvanceReply,
+  RefusalReason,
+  TraceFormat,
+} from './protocol.ts';
 
 /** The error messages for a worker that failed without giving a reason itself. */
-export const NOT_STARTED = 'the worker could not be started';
-export const ENDED = 'the worker ended without a word';
-export const CLOSED = 'the engine is closed';
+export const NOT_STARTED_ERROR = 'the worker could not be started';
+export const WORKER_ENDED_ERROR = 'the worker ended without a word';
+export const ENGINE_CLOSED_ERROR = 'the engine is closed';
 
 /** The engine's worker has failed, which is a bug in Raftide. `message` is the first line of the worker's error. */
 export class EngineCrash extends Error {
@@ -22,7 +29,7 @@ export class EngineCrash extends Error {
 
 export interface EngineClient extends EngineCalls {
   /** Starts a new worker and reloads the scenario with its latest commands, at time 0. */
-  restart(): Promise<Result<Loaded>>;
+  restart(): Promise<Result<LoadReply>>;
   /** Ends the worker; every call from then on fails. */
   close(): void;
   /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
@@ -68,12 +75,12 @@ class Client implements EngineClient {
 
   load(
     scenario: ScenarioDoc,
-    print: RunPrint | null = null,
+    print: LinkFingerprint | null = null,
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
-  ): Promise<Result<Loaded>> {
+  ): Promise<Result<LoadReply>> {
     return this.asResult(async () => {
-      const loaded = await this.call(async (): Promise<Result<Loaded<FramePacket>>> =>
+      const loaded = await this.call(async (): Promise<Result<LoadReply<FramePacket>>> =>
         this.remote.load(scenario, print, keptKinds, wantedAt),
       );
       if (!loaded.ok) return loaded;
@@ -146,7 +153,7 @@ class Client implements EngineClient {
     return this.call(() => this.remote.document());
   }
 
-  restart(): Promise<Result<Loaded>> {
+  restart(): Promise<Result<LoadReply>> {
     this.worker.terminate();
     this.fail(new EngineCrash('the engine is being restarted'));
     this.crash = null;
@@ -163,12 +170,12 @@ class Client implements EngineClient {
 
   close(): void {
     this.worker.terminate();
-    this.fail(new EngineCrash(CLOSED));
+    this.fail(new EngineCrash(ENGINE_CLOSED_ERROR));
   }
 
   private change(
-    run: () => Promise<Result<Changed<FramePacket, PackedMarks>, Refused>>,
-  ): Promise<Result<Changed, Refused>> {
+    run: () => Promise<Result<EditReply<FramePacket, PackedMarks>, RefusalReason>>,
+  ): Promise<Result<EditReply, RefusalReason>> {
     return this.asResult(async () => {
       const done = await this.call(run);
       if (!done.ok) return done;
@@ -177,12 +184,12 @@ class Client implements EngineClient {
     });
   }
 
-  private async show<T extends Moved<FramePacket, PackedMarks>>(run: () => Promise<T>) {
+  private async show<T extends AdvanceReply<FramePacket, PackedMarks>>(run: () => Promise<T>) {
     return this.whole(await this.call(run));
   }
 
   /** Unpacks the frame and timeline marks of a reply. Replies must pass here in the order in which the worker sent them. */
-  private whole<T extends Moved<FramePacket, PackedMarks>>(moved: T) {
+  private whole<T extends AdvanceReply<FramePacket, PackedMarks>>(moved: T) {
     return { ...moved, frame: this.frames.frame(moved.frame), marks: this.frames.marks(moved.marks) };
   }
 
@@ -191,13 +198,13 @@ class Client implements EngineClient {
     worker.addEventListener('error', (event) => {
       event.preventDefault();
       const said = 'message' in event && typeof event.message === 'string' ? event.message : '';
-      this.onFailed(worker, said === '' ? NOT_STARTED : said);
+      this.onFailed(worker, said === '' ? NOT_STARTED_ERROR : said);
     });
     worker.addEventListener('messageerror', () =>
       this.onFailed(worker, 'an answer of the worker could not be read'),
     );
     worker.addEventListener('message', (event) =>
-      watchLifeline('data' in event ? event.data : null, () => this.onFailed(worker, ENDED)),
+      watchLivenessLock('data' in event ? event.data : null, () => this.onFailed(worker, WORKER_ENDED_ERROR)),
     );
     return [worker, wrap<PackedCalls>(worker)];
   }

@@ -1,6 +1,6 @@
 import { Drill } from '../engine/drill/drill.ts';
-import type { Sliced } from '../engine/drill/drill.ts';
-import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
+import type { YieldingWork } from '../engine/drill/drill.ts';
+import type { DrillMethod, DisasterForecast, Rehearsal } from '../model/drill.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 const SLICE_MS = 12;
 
 /** Computes a scenario's disaster drill in short time slices, between the frames of the page's run. */
-export class Drills {
+export class DrillRunner {
   private readonly drill: Drill | null;
 
   constructor(
@@ -19,15 +19,15 @@ export class Drills {
     this.drill = built.ok ? built.value : null;
   }
 
-  prospects(): Promise<readonly Prospect[] | null> {
+  prospects(): Promise<readonly DisasterForecast[] | null> {
     return this.inSlices(this.drill?.survey());
   }
 
-  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null> {
+  rehearse(at: SimTime, way: DrillMethod): Promise<Rehearsal | null> {
     return this.inSlices(this.drill?.rehearse(at, way));
   }
 
-  private async inSlices<T>(work: Sliced<T> | undefined): Promise<T | null> {
+  private async inSlices<T>(work: YieldingWork<T> | undefined): Promise<T | null> {
     if (work === undefined) return null;
     while (this.isWanted()) {
       for (const endMs = performance.now() + SLICE_MS; performance.now() < endMs;) {

@@ -4,17 +4,17 @@ import { createCore } from '../engine/core.ts';
 import { storyOf } from '../engine/testing.ts';
 import { US_PER_S } from '../model/time.ts';
 import { withTimers } from '../scenario/document/with-timers.ts';
-import { FormerRun } from './former-run.ts';
+import { PreviousRunCache } from './former-run.ts';
 
 const STORY = storyOf('a-store-dies');
 
-function keptAfterSwitch(bytesMax?: number): FormerRun {
+function keptAfterSwitch(bytesMax?: number): PreviousRunCache {
   const [fast, real] = [STORY, withTimers(STORY, 'real')].map((scenario) => {
     const built = createCore(scenario, { history: true });
     return built.ok ? built.value : null;
   });
   fast?.advance(4 * US_PER_S);
-  const former = new FormerRun(bytesMax);
+  const former = new PreviousRunCache(bytesMax);
   former.keep(must(fast, 'a run'), must(real, 'a run'));
   former.makeRoomFor(must(real, 'a run'));
   return former;

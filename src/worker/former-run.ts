@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 const BYTES_MAX = 400_000_000;
 
 /** Keeps the run that a switch of timers, clocks or rules has replaced, so that switching back is only a seek. */
-export class FormerRun {
+export class PreviousRunCache {
   private kept: EngineCore | null = null;
 
   constructor(private readonly bytesMax = BYTES_MAX) {}

@@ -1,7 +1,7 @@
 import { samePlain } from '../base/same.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
 import type { MarkRow } from '../model/series.ts';
-import { SINGLE_NAMES, TABLE_NAMES, TABLES } from './frame-packet.ts';
+import { WHOLE_FIELD_NAMES, TABLE_NAMES, TABLE_ROW_KEYS } from './frame-packet.ts';
 import type { FrameHead, FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';
 
@@ -25,10 +25,12 @@ export class FramePacker {
       head: headOf(frame),
       tables: TABLE_NAMES.map((name) => {
         const rows: readonly unknown[] = frame[name];
-        return rowsPacket(before?.[name], rows, TABLES[name] as (row: unknown) => Key);
+        return rowsPacket(before?.[name], rows, TABLE_ROW_KEYS[name] as (row: unknown) => Key);
       }),
       peers: peersPacket(before?.peers, frame.peers),
-      singles: SINGLE_NAMES.map((name) => (samePlain(before?.[name], frame[name]) ? 'same' : frame[name])),
+      singles: WHOLE_FIELD_NAMES.map((name) =>
+        samePlain(before?.[name], frame[name]) ? 'same' : frame[name],
+      ),
     };
   }
 

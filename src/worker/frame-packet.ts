@@ -17,7 +17,7 @@ export interface FramePacket {
   /** The changes of each table, in the order of {@link TABLE_NAMES}; null for an unchanged table. */
   readonly tables: readonly (RowsPacket<unknown> | null)[];
   readonly peers: PeersPacket | null;
-  /** The value of each field in {@link SINGLE_NAMES}, in that order, or 'same' if it is unchanged. */
+  /** The value of each field in {@link WHOLE_FIELD_NAMES}, in that order, or 'same' if it is unchanged. */
   readonly singles: readonly unknown[];
 }
 
@@ -35,11 +35,11 @@ const byProcess = ({ process }: { readonly process: Key }): Key => process;
 type RowsOf<N extends keyof Frame> = Frame[N] extends readonly (infer R)[] ? R : never;
 
 /** The fields of a frame that are not encoded as ordinary tables. */
-type Special = keyof FrameHead | 'peers' | SingleName;
+type Special = keyof FrameHead | 'peers' | WholeFieldName;
 export type TableName = Exclude<keyof Frame, Special>;
 
 /** Each table of a frame, with the function that gives a row's key. Leaving out a table is a type error. */
-export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
+export const TABLE_ROW_KEYS: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   azs: byId,
   processes: byId,
   stores: byId,
@@ -62,10 +62,10 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   links: ({ from, to }) => `${from}>${to}`,
 };
 
-export const TABLE_NAMES = Object.keys(TABLES) as readonly TableName[];
+export const TABLE_NAMES = Object.keys(TABLE_ROW_KEYS) as readonly TableName[];
 
 /** The small fields of a frame, which are sent whole when anything in them has changed. */
-export const SINGLE_NAMES = [
+export const WHOLE_FIELD_NAMES = [
   'outcome',
   'pdCause',
   'etcd',
@@ -79,7 +79,7 @@ export const SINGLE_NAMES = [
   'replication',
   'tables',
 ] as const satisfies readonly (keyof Frame)[];
-export type SingleName = (typeof SINGLE_NAMES)[number];
+export type WholeFieldName = (typeof WHOLE_FIELD_NAMES)[number];
 
 export interface RowsPacket<R> {
   /** For each row, its index in the previous table, or −1 to take the next row of `fresh`. */

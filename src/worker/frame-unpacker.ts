@@ -1,7 +1,7 @@
 import { assert, must } from '../base/assert.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
 import type { MarkRow } from '../model/series.ts';
-import { SINGLE_NAMES, TABLE_NAMES } from './frame-packet.ts';
+import { WHOLE_FIELD_NAMES, TABLE_NAMES } from './frame-packet.ts';
 import type { FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, readPeer } from './peer-columns.ts';
 
@@ -20,7 +20,7 @@ export class FrameUnpacker {
       const rows: readonly unknown[] | undefined = before?.[name];
       return [name, rowsOf(rows, packet.tables[at] ?? null)] as const;
     });
-    const singles = SINGLE_NAMES.map((name, at) => {
+    const singles = WHOLE_FIELD_NAMES.map((name, at) => {
       const single = packet.singles[at];
       return [name, single === 'same' ? (before?.[name] ?? null) : single] as const;
     });

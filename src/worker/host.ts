@@ -12,7 +12,7 @@ import type { ClickMode } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
-import { withStageNames } from '../model/log.ts';
+import { withDisplayNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { MarkRow } from '../model/series.ts';
 import type {
@@ -20,21 +20,29 @@ import type {
   ExperimentSpec,
   ExperimentState,
   FollowedWrite,
-  OwnWrite,
+  CommandWriteProgress,
 } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import { withShortTs } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
-import { batchEndOf } from '../scenario/document/continuation.ts';
+import { headlessEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { Drills } from './drills.ts';
-import { FormerRun } from './former-run.ts';
-import { Latest } from './latest.ts';
-import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
-import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
-import type { Failure, Work } from '../engine/fork/index.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { DrillRunner } from './drills.ts';
+import { PreviousRunCache } from './former-run.ts';
+import { LatestWorkCache } from './latest.ts';
+import type {
+  EditReply,
+  EngineCalls,
+  LoadReply,
+  RunUntilReply,
+  AdvanceReply,
+  RefusalReason,
+  TraceFormat,
+} from './protocol.ts';
+import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-lives.ts';
+import type { Failure, SlicedWork } from '../engine/fork/index.ts';
 import type { Recorder } from '../engine/flow/index.ts';
 import type { Flow, FlowSpec } from '../model/flow.ts';
 import type { Fork, RuleVerdict } from '../model/fork.ts';
@@ -51,50 +59,50 @@ const readings = () => import('../engine/readings.ts');
 const flows = () => import('../engine/flow/index.ts');
 
 /** Encodes the frames and timeline marks that the host returns. */
-export interface Carrier<F, M> {
+export interface FrameEncoder<F, M> {
   frame(frame: Frame): F;
   marks(marks: readonly MarkRow[]): M;
 }
 
 /** An incremental search. `state` is the fraction done while it runs, and then its result. */
-interface Search<Found> {
-  readonly work: Work<Found>;
-  state: Found | number;
+interface Search<T> {
+  readonly work: SlicedWork<T>;
+  state: T | number;
 }
 
 /** Creates the empty caches for computations that continue from call to call. Each computation holds copies of a run. */
 function noWork() {
   return {
-    drills: new Latest<Drills>(),
-    experiments: new Latest<ReturnType<EngineCore['experiment']>>(),
-    ownWrites: new Latest<ReturnType<EngineCore['followCommand']>>(),
-    captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
-    followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
-    writeReplays: new Latest<WriteReplay>(),
-    recorders: new Latest<Recorder>(),
-    forks: new Latest<Search<Fork>>(),
-    ruleSearches: new Latest<Search<RuleVerdict>>(),
-    comparisons: new Latest<Result<Comparison>>(),
+    drills: new LatestWorkCache<DrillRunner>(),
+    experiments: new LatestWorkCache<ReturnType<EngineCore['experiment']>>(),
+    ownWrites: new LatestWorkCache<ReturnType<EngineCore['followCommand']>>(),
+    captionFinders: new LatestWorkCache<ReturnType<EngineCore['findCaptions']>>(),
+    followers: new LatestWorkCache<ReturnType<EngineCore['followWrite']>>(),
+    writeReplays: new LatestWorkCache<WriteReplay>(),
+    recorders: new LatestWorkCache<Recorder>(),
+    forks: new LatestWorkCache<Search<Fork>>(),
+    ruleSearches: new LatestWorkCache<Search<RuleVerdict>>(),
+    comparisons: new LatestWorkCache<Result<Comparison>>(),
   };
 }
 
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineCalls<F, M> {
   private loaded: EngineCore | null = null;
-  private former = new FormerRun();
+  private former = new PreviousRunCache();
   private prepared: { readonly key: unknown; readonly built: Result<EngineCore> } | null = null;
   private work = noWork();
   /** The fingerprints that came with a link, against which the loaded run is compared. */
-  private compared: RunPrint | null = null;
+  private compared: LinkFingerprint | null = null;
 
-  constructor(private readonly carrier: Carrier<F, M>) {}
+  constructor(private readonly carrier: FrameEncoder<F, M>) {}
 
   async load(
     scenario: ScenarioDoc,
-    print: RunPrint | null = null,
+    print: LinkFingerprint | null = null,
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
-  ): Promise<Result<Loaded<F>>> {
+  ): Promise<Result<LoadReply<F>>> {
     const known = print === null ? this.former.take(scenario, wantedAt) : null;
     const built = known === null ? this.build(scenario, keptKinds, wantedAt) : ok(known);
     this.prepared = null;
@@ -128,21 +136,21 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   async unload(): Promise<void> {
     this.loaded = null;
     this.prepared = null;
-    this.former = new FormerRun();
+    this.former = new PreviousRunCache();
     this.work = noWork();
   }
 
-  async advance(cursor: SimTime, budgetMs: number): Promise<Moved<F, M>> {
+  async advance(cursor: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>> {
     advanceWithin(budgetMs, this.engine, Math.floor(cursor));
     return this.moved();
   }
 
-  async seek(at: SimTime, budgetMs: number): Promise<Moved<F, M>> {
+  async seek(at: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>> {
     this.engine.seek(Math.min(at, this.engine.newest));
     return this.advance(at, budgetMs);
   }
 
-  async runUntil(condition: RunCondition, budgetMs: number, until = Infinity): Promise<Met<F, M>> {
+  async runUntil(condition: RunCondition, budgetMs: number, until = Infinity): Promise<RunUntilReply<F, M>> {
     const { describe } = await readings();
     const { engine } = this;
     const endMs = performance.now() + budgetMs;
@@ -154,17 +162,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return { ...this.moved(), met };
   }
 
-  async step(what: 'event' | 'message' | 'tick'): Promise<Moved<F, M>> {
+  async step(what: 'event' | 'message' | 'tick'): Promise<AdvanceReply<F, M>> {
     this.engine.step(what);
     return this.moved();
   }
 
-  async act(action: Action, mode?: ClickMode): Promise<Result<Changed<F, M>, Refused>> {
+  async act(action: Action, mode?: ClickMode): Promise<Result<EditReply<F, M>, RefusalReason>> {
     const done = mode === undefined ? this.engine.act(action) : click(this.engine, action, mode);
     return done.ok ? ok(this.changed()) : done;
   }
 
-  async rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>> {
+  async rewrite(commands: readonly ScenarioCommand[]): Promise<Result<EditReply<F, M>, RefusalReason>> {
     const done = this.engine.rewrite(commands);
     return done.ok ? ok(this.changed()) : done;
   }
@@ -240,7 +248,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return within(budgetMs, () => follower.advance(SLICE_ITEMS)) ? follower.followed : 'pending';
   }
 
-  async followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite> {
+  async followCommand(
+    write: CommandWriteProgress['write'],
+    until: SimTime,
+    budgetMs: number,
+  ): Promise<CommandWriteProgress> {
     const { engine } = this;
     const follower = this.work.ownWrites.get(engine.doc.commands, write, () => engine.followCommand(write));
     within(budgetMs, () => follower.advance(until, SLICE_ITEMS));
@@ -273,8 +285,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async exportTrace(format: TraceFormat): Promise<Result<string>> {
     const { doc: scenario, newest } = this.engine;
-    const { jsonl, perfetto, record, shiviz } = await import('../engine/export/index.ts');
-    const recording = record({ ...scenario, untilUs: Math.max(1, newest) });
+    const { jsonl, perfetto, recordForExport, shiviz } = await import('../engine/export/index.ts');
+    const recording = recordForExport({ ...scenario, untilUs: Math.max(1, newest) });
     if (!recording.ok) return recording;
     const write = { perfetto, shiviz, jsonl }[format];
     return ok(`${write(recording.value, null).join('\n')}\n`);
@@ -286,19 +298,23 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
-  private readonly lives = new TxnLives();
+  private readonly lives = new TxnTimelineReader();
   transactions: EngineCalls['transactions'] = async (now, followed) =>
-    this.lives.upTo(now, this.engine.search({ ...LIVES_FILTER, before: now }, undefined).records, followed);
+    this.lives.upTo(
+      now,
+      this.engine.search({ ...TXN_TIMELINE_FILTER, before: now }, undefined).records,
+      followed,
+    );
   log: EngineCalls['log'] = async (filter, isFolded) => {
-    const [{ describe }, { everyLine, linesThatMatter }] = await Promise.all([
+    const [{ describe }, { everyLine, notableLines }] = await Promise.all([
       readings(),
       import('./log-lines.ts'),
     ]);
     // A search matches a line by its process ids, and also by the page's spelling of names and timestamps.
     const inBothNames = (event: TraceEvent) =>
-      `${describe(event)}\n${withShortTs(withStageNames(describe(event)))}`;
+      `${describe(event)}\n${withShortTs(withDisplayNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
-    const log = (isFolded ? linesThatMatter : everyLine)(search, filter);
+    const log = (isFolded ? notableLines : everyLine)(search, filter);
     return {
       ...log,
       lines: log.lines.map(({ record, count }) => ({ record: withoutBytes(record, false), count })),
@@ -347,26 +363,26 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return this.prepared.built;
   }
 
-  private async drilling(): Promise<Drills> {
-    const { Drills } = await import('./drills.ts');
+  private async drilling(): Promise<DrillRunner> {
+    const { DrillRunner } = await import('./drills.ts');
     const { doc: scenario } = this.engine;
     return this.work.drills.get(
       scenario,
       [],
       () =>
-        new Drills(
-          { ...scenario, untilUs: batchEndOf(scenario, this.engine.newest) },
+        new DrillRunner(
+          { ...scenario, untilUs: headlessEndOf(scenario, this.engine.newest) },
           () => this.engine.doc === scenario,
         ),
     );
   }
 
-  private changed(): Changed<F, M> {
+  private changed(): EditReply<F, M> {
     const { commands, untilUs } = this.engine.doc;
     return { ...this.moved(), commands, untilUs };
   }
 
-  private moved(): Moved<F, M> {
+  private moved(): AdvanceReply<F, M> {
     const { engine } = this;
     this.former.makeRoomFor(engine);
     return {
@@ -406,7 +422,7 @@ function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): vo
   if (engine.at === until) engine.advance(until);
 }
 
-function goOn<Found>(search: Search<Found>, budgetMs: number): Found | number {
+function goOn<T>(search: Search<T>, budgetMs: number): T | number {
   within(budgetMs, () => {
     if (typeof search.state !== 'number') return true;
     search.state = search.work.next().value;

@@ -4,14 +4,14 @@
  */
 
 /** Called in the worker: takes a lock for the worker's lifetime, and sends the lock's name to the page. */
-export function holdLifeline(tell: (message: object) => void): void {
+export function holdLivenessLock(tell: (message: object) => void): void {
   if (!('locks' in navigator)) return;
   const lifeline = `raftide-${crypto.randomUUID()}`;
   navigator.locks.request(lifeline, () => new Promise(() => tell({ lifeline }))).catch(() => undefined);
 }
 
 /** Called on the page with each message from the worker. If the message names the worker's lock, calls `onEnded` once that lock is released. */
-export function watchLifeline(message: unknown, onEnded: () => void): void {
+export function watchLivenessLock(message: unknown, onEnded: () => void): void {
   if (typeof message === 'object' && message !== null && 'lifeline' in message)
     navigator.locks.request(String(message.lifeline), onEnded).catch(() => undefined);
 }

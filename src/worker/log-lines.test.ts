@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../engine/testing.ts';
-import { withStageNames } from '../model/log.ts';
-import { everyLine, linesThatMatter } from './log-lines.ts';
+import { withDisplayNames } from '../model/log.ts';
+import { everyLine, notableLines } from './log-lines.ts';
 
 const engine = engineOf(storyOf('a-store-dies'));
 engine.seek(4_600_000);
@@ -9,7 +9,7 @@ const search = engine.trace.bind(engine);
 const filter = { before: 4_600_000, limit: 500, kinds: null, region: null, process: null, text: '' };
 
 test('what matters has the crash among its last lines, and counts the retries that followed', () => {
-  const { lines, matched } = linesThatMatter(search, filter);
+  const { lines, matched } = notableLines(search, filter);
   const since = lines.filter(({ record }) => record.at >= 3_750_000);
   expect(since.length).toBeLessThan(15);
   expect(since.slice(0, 2).map(({ record }) => record.event.kind)).toEqual([
@@ -24,16 +24,16 @@ test('what matters has the crash among its last lines, and counts the retries th
 });
 
 test('a search also finds routine lines, and a Region keeps only its own', () => {
-  expect(linesThatMatter(search, { ...filter, text: 'raft.applied' }).lines.length).toBeGreaterThan(0);
-  const regions = linesThatMatter(search, { ...filter, region: 3 }).lines.map(
+  expect(notableLines(search, { ...filter, text: 'raft.applied' }).lines.length).toBeGreaterThan(0);
+  const regions = notableLines(search, { ...filter, region: 3 }).lines.map(
     ({ record: { event } }) => 'region' in event && event.region,
   );
   expect([...new Set(regions)]).toEqual([3]);
 });
 
 test('processes get the names of the stage, but not inside a command or another id', () => {
-  expect(withStageNames('store-3 to capture-b#1, capture-a#2')).toBe('store 3 to capture B, capture A #2');
-  expect(withStageNames('process=store-3 r-store-101 capture-owner')).toBe(
+  expect(withDisplayNames('store-3 to capture-b#1, capture-a#2')).toBe('store 3 to capture B, capture A #2');
+  expect(withDisplayNames('process=store-3 r-store-101 capture-owner')).toBe(
     'process=store-3 store 101 capture-owner',
   );
 });

@@ -4,9 +4,9 @@ import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import type { HuntAnswer, HuntJob } from '../hunt/index.ts';
 import type { ClickMode } from '../model/click.ts';
 import type { Action } from '../model/command.ts';
-import type { Committed, Followed } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
+import type { DrillMethod, DisasterForecast, Rehearsal } from '../model/drill.ts';
 import type { Frame } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { LogWindow } from '../model/log.ts';
@@ -18,10 +18,10 @@ import type {
   ExperimentSpec,
   ExperimentState,
   FollowedWrite,
-  OwnWrite,
+  CommandWriteProgress,
 } from '../model/experiment.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
-import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type { JournalWindow, RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { Report } from '../model/report.ts';
 import type { Flow, FlowSpec } from '../model/flow.ts';
@@ -30,12 +30,12 @@ import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
-import type { PointAnswer } from '../model/trade-off.ts';
+import type { PointResults } from '../model/trade-off.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { RunPrint } from '../scenario/link/run-print.ts';
-import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
-import type { TxnLife } from '../model/txn-life.ts';
+import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
+import type { TxnTimeline } from '../model/txn-life.ts';
 import type { Failure } from '../engine/fork/index.ts';
 import type { Fork, RuleVerdict } from '../model/fork.ts';
 import type { LagId, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
@@ -55,10 +55,10 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    */
   load(
     scenario: ScenarioDoc,
-    print?: RunPrint | null,
+    print?: LinkFingerprint | null,
     keptKinds?: readonly TraceKind[],
     wantedAt?: SimTime,
-  ): Promise<Result<Loaded<F>>>;
+  ): Promise<Result<LoadReply<F>>>;
   /**
    * Computes a run for about `budgetMs`, ahead of a `load` with the same arguments. Returns true once the run has reached `at`. Any other
    * load discards it.
@@ -75,30 +75,30 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * Runs until simulated time `until`, or until about `budgetMs` of the worker's time is spent. Behind the newest computed moment, this
    * replays the run and compares it with the first pass.
    */
-  advance(until: SimTime, budgetMs: number): Promise<Moved<F, M>>;
+  advance(until: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>>;
   /**
    * Moves the cursor to `at`. Beyond the newest computed moment, it computes for about `budgetMs`. The seek is complete when the frame is
    * at `at` or the run has ended; otherwise continue with `advance`.
    */
-  seek(at: SimTime, budgetMs: number): Promise<Moved<F, M>>;
+  seek(at: SimTime, budgetMs: number): Promise<AdvanceReply<F, M>>;
   /** Steps exactly one queue item, one message delivery, or one raft tick. */
-  step(what: 'event' | 'message' | 'tick'): Promise<Moved<F, M>>;
+  step(what: 'event' | 'message' | 'tick'): Promise<AdvanceReply<F, M>>;
   /**
    * Runs until `condition` becomes true (`met` names the event), or to `until` or the end of the run. Returns early after about `budgetMs`
    * of the worker's time; call it again then.
    */
-  runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<Met<F, M>>;
+  runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<RunUntilReply<F, M>>;
   /**
    * Carries out an action at the cursor. If the cursor is in the past, the run's later part is discarded; to return to it, keep its
    * commands and pass them to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as a
    * visitor's click.
    */
-  act(action: Action, click?: ClickMode): Promise<Result<Changed<F, M>, Refused>>;
+  act(action: Action, click?: ClickMode): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /**
    * Replaces the run's commands, and keeps what was computed before the first difference. A cursor past that difference moves back to just
    * before it. Fails if a command is outside the run.
    */
-  rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
+  rewrite(commands: readonly ScenarioCommand[]): Promise<Result<EditReply<F, M>, RefusalReason>>;
   /** Changes the run's title and captions. If a caption now waits for a new kind of event, the run starts again from time 0. */
   retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void>;
   /** For each action, why it would be refused at the cursor, or null if it is possible. */
@@ -106,7 +106,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
   /** Returns the transactions that the stage shows, up to time `now`. `followed` names the one to follow, by its name or start ts. */
-  transactions(now: SimTime, followed: string | null): Promise<readonly TxnLife[]>;
+  transactions(now: SimTime, followed: string | null): Promise<readonly TxnTimeline[]>;
   /** Returns the lines of the page's log: all of them or, if `isFolded`, the notable ones with repeats merged. */
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
   /** Returns the charts' time series between two moments, in at most `points` buckets. */
@@ -136,7 +136,11 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Follows the write that a command made, towards `until`, for about `budgetMs`. Calling again continues from there. */
-  followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
+  followCommand(
+    write: CommandWriteProgress['write'],
+    until: SimTime,
+    budgetMs: number,
+  ): Promise<CommandWriteProgress>;
   /** Replays a write to compute its latency waterfall, for about `budgetMs`. Null if the run has had no such write. */
   waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
@@ -149,7 +153,7 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Returns the sorter's state at the cursor, for the changefeed's span that contains the user key `key`. */
   sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
   /** Returns the contents of a Raft message that is in flight or among those that `delivered` returns; otherwise null. */
-  raftMessage(name: MessageName): Promise<RaftMessageContent | null>;
+  raftMessage(name: RaftMessageRef): Promise<RaftMessageContent | null>;
   /**
    * Returns what differs between two runs beyond chance, independently of the loaded run. Works for about `budgetMs`; call again while it
    * returns `pending`.
@@ -179,34 +183,34 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
   huntJob(job: HuntJob): Promise<HuntAnswer>;
   /** Plays one run of a layout comparison, without touching the loaded run. */
-  layoutJob(job: LayoutJob): Promise<LayoutAnswer>;
+  layoutJob(job: LayoutJob): Promise<LayoutJobResult>;
   /** Plays the run for one point of a trade-off, without touching the loaded run. */
-  pointJob(scenario: ScenarioDoc): Promise<PointAnswer>;
+  pointJob(scenario: ScenarioDoc): Promise<PointResults>;
   /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
   written(): Promise<readonly WrittenFile[]>;
   /** Returns the transactions that a simulated SQL database has committed after `since`; null if it does not exist at the cursor. */
-  committed(process: ProcessId, since: Followed): Promise<Committed | null>;
+  committed(process: ProcessId, since: SqlHistoryPosition): Promise<SqlHistory | null>;
   /**
    * Returns what a disaster would cost at each moment of the run, played without the scenario's own disaster. Null if the run was changed
    * meanwhile.
    */
-  prospects(): Promise<readonly Prospect[] | null>;
+  prospects(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
-  rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null>;
+  rehearse(at: SimTime, way: DrillMethod): Promise<Rehearsal | null>;
   report(): Promise<Report>;
   /** Returns the current scenario document, with every command that was carried out. This is what a link must carry. */
   document(): Promise<ScenarioDoc>;
   /** Returns the run's fingerprints up to `until`, as a link carries them. */
-  print(until: SimTime): Promise<RunPrint>;
+  print(until: SimTime): Promise<LinkFingerprint>;
 }
 
 /** Why an action or edit failed: the engine's refusal, or a plain text if the engine could not be asked. */
-export type Refused = RefusalStatement | string;
+export type RefusalReason = RefusalStatement | string;
 
 /** The formats of a trace export: for Perfetto and Chrome's trace viewer, for ShiViz, or one JSON record a line. */
 export type TraceFormat = 'perfetto' | 'shiviz' | 'jsonl';
 
-export interface Loaded<F = Frame> {
+export interface LoadReply<F = Frame> {
   readonly title: string;
   readonly untilUs: SimTime;
   readonly frame: F;
@@ -214,7 +218,7 @@ export interface Loaded<F = Frame> {
   readonly commands: readonly ScenarioCommand[];
 }
 
-export interface Moved<F = Frame, M = readonly MarkRow[]> {
+export interface AdvanceReply<F = Frame, M = readonly MarkRow[]> {
   readonly frame: F;
   /** Newest moment computed so far; the timeline is solid up to here. */
   readonly newest: SimTime;
@@ -229,12 +233,12 @@ export interface Moved<F = Frame, M = readonly MarkRow[]> {
 }
 
 /** The engine's reply to a call that has changed the run's commands. */
-export interface Changed<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
+export interface EditReply<F = Frame, M = readonly MarkRow[]> extends AdvanceReply<F, M> {
   readonly untilUs: SimTime;
   readonly commands: readonly ScenarioCommand[];
 }
 
-export interface Met<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
+export interface RunUntilReply<F = Frame, M = readonly MarkRow[]> extends AdvanceReply<F, M> {
   /** A description of the event that made the condition true; null while it is not met. */
   readonly met: string | null;
 }

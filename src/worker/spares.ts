@@ -1,12 +1,12 @@
 import { fail } from '../base/result.ts';
-import { CLOSED, EngineCrash, type EngineClient } from './client.ts';
+import { ENGINE_CLOSED_ERROR, EngineCrash, type EngineClient } from './client.ts';
 import type { SpareEngine } from './protocol.ts';
 
 /** The most idle workers that are kept: enough for the two runs, with and without the rule, that show a broken rule. */
 const RESTING_MAX = 2;
 
 /** A pool that lends engines for runs other than the open one. A returned worker is kept, because a new one must compile the engine again. */
-export class Spares {
+export class SpareEnginePool {
   private resting: EngineClient[] = [];
 
   constructor(private readonly start: () => EngineClient) {}
@@ -19,14 +19,14 @@ export class Spares {
       engine = null;
     };
     const lent = () => {
-      if (engine === null) throw new EngineCrash(CLOSED);
+      if (engine === null) throw new EngineCrash(ENGINE_CLOSED_ERROR);
       return engine;
     };
     owner.addEventListener('abort', close);
     return {
       close,
-      load: async (...args) => engine?.load(...args) ?? fail(CLOSED),
-      rewrite: async (...args) => engine?.rewrite(...args) ?? fail(CLOSED),
+      load: async (...args) => engine?.load(...args) ?? fail(ENGINE_CLOSED_ERROR),
+      rewrite: async (...args) => engine?.rewrite(...args) ?? fail(ENGINE_CLOSED_ERROR),
       prepare: async (...args) => lent().prepare(...args),
       advance: async (...args) => lent().advance(...args),
       seek: async (...args) => lent().seek(...args),

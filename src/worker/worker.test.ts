@@ -9,8 +9,8 @@ import type { EngineClient, WorkerPort } from './client.ts';
 import { FramePacker } from './frame-packer.ts';
 import type { FramePacket, PackedMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
-import type { Carrier } from './host.ts';
-import { Spares } from './spares.ts';
+import type { FrameEncoder } from './host.ts';
+import { SpareEnginePool } from './spares.ts';
 
 const S = 1_000_000;
 
@@ -49,7 +49,7 @@ class LocalWorker extends EventTarget implements WorkerPort {
   }
 }
 
-const WHOLE: Carrier<Frame, readonly MarkRow[]> = { frame: (frame) => frame, marks: (marks) => marks };
+const WHOLE: FrameEncoder<Frame, readonly MarkRow[]> = { frame: (frame) => frame, marks: (marks) => marks };
 const workers: LocalWorker[] = [];
 const crashes: string[] = [];
 
@@ -273,7 +273,7 @@ describe('spare engines', () => {
   const alive = () => workers.map(({ terminated }) => !terminated);
 
   test('share one worker in turn, with the same results, and out of reach of the last borrower', async () => {
-    const { lend } = new Spares(client);
+    const { lend } = new SpareEnginePool(client);
     const owner = new AbortController();
     const first = lend(owner.signal);
     await first.load(story());
@@ -288,7 +288,7 @@ describe('spare engines', () => {
   });
 
   test('rest two at a time, without their runs', async () => {
-    const { lend } = new Spares(client);
+    const { lend } = new SpareEnginePool(client);
     for (const spare of [lend(signal), lend(signal), lend(signal)]) {
       await spare.load(story());
       spare.close();
@@ -298,7 +298,7 @@ describe('spare engines', () => {
   });
 
   test('are not lent again if they are busy or have crashed, even at rest', async () => {
-    const { lend } = new Spares(client);
+    const { lend } = new SpareEnginePool(client);
     const spares = [lend(signal), lend(signal), lend(signal)] as const;
     const loading = spares[0].load(story());
     workers[1]?.break('on loan');

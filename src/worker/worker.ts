@@ -1,9 +1,9 @@
 import { expose } from 'comlink';
 import { FramePacker } from './frame-packer.ts';
 import { EngineHost } from './host.ts';
-import { holdLifeline } from './lifeline.ts';
+import { holdLivenessLock } from './lifeline.ts';
 
 /** The worker's entry point: it exposes the engine on its message port, and does nothing else. */
 expose(new EngineHost(new FramePacker()));
 // `postMessage` needs no target origin here, because a worker's messages go only to its page.
-holdLifeline(postMessage.bind(self));
+holdLivenessLock(postMessage.bind(self));

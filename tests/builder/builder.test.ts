@@ -6,12 +6,12 @@ import { initialTables } from '../../src/model/catalogue.ts';
 import { latencyOf } from '../../src/model/journal.ts';
 import { REPLICA_READS } from '../../src/model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
-import { ownCities } from '../../src/scenario/builder/cities.ts';
-import { zonesOf } from '../../src/scenario/builder/distances.ts';
+import { upstreamCities } from '../../src/scenario/builder/cities.ts';
+import { upstreamZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
 import { TARGETS } from '../../src/scenario/builder/changefeeds.ts';
 import { LOADS } from '../../src/scenario/builder/load.ts';
-import { newScenario, ownCopy, presetScenario, PRESETS } from '../../src/scenario/builder/presets.ts';
+import { newScenario, editableCopy, presetScenario, PRESETS } from '../../src/scenario/builder/presets.ts';
 import { SERVER_KINDS } from '../../src/scenario/builder/servers.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -36,14 +36,14 @@ function edited(start: ScenarioDoc, ...edits: readonly Edit[]): ScenarioDoc {
 /** Every edit that a control of the page could make to this document, in groups so that each kind is drawn equally often. */
 function editsOf(scenario: ScenarioDoc): readonly (readonly Edit[])[] {
   const { cluster, commands, workload } = scenario;
-  const cities = ownCities(scenario).map(({ id }) => id);
+  const cities = upstreamCities(scenario).map(({ id }) => id);
   const readers = readersOf({ workload }).map(({ id }) => id);
   const policies = [
     ...REPLICA_READS.map((replicaRead) => ({ replicaRead })),
     ...[0, 200 * MS].map((stalenessUs) => ({ stalenessUs })),
     ...[true, false].map((bounded) => ({ bounded })),
   ];
-  const zones = zonesOf(cluster).map(({ id }) => id);
+  const zones = upstreamZones(cluster).map(({ id }) => id);
   const changefeeds = cluster.changefeeds.map(({ id }) => id);
   const distances = [1 * MS, 60 * MS, 300 * MS];
   const counts = {
@@ -129,7 +129,7 @@ test(
     const made = new Set<string>();
     await fc.assert(
       fc.asyncProperty(fc.noBias(starts), draws, async (start, sequence) => {
-        let scenario = ownCopy(start, 'Mine');
+        let scenario = editableCopy(start, 'Mine');
         const warned = sinkWarnings(scenario, 0).length;
         for (const [kind, which] of sequence) {
           const groups = editsOf(scenario);
@@ -271,7 +271,7 @@ describe('edits', () => {
 
   test('an edited story loses its captions and its name, and nothing else', () => {
     const story = must(libraryDoc('a-store-dies'), 'story');
-    expect(toSparse(ownCopy(story, 'Mine'))).toEqual(
+    expect(toSparse(editableCopy(story, 'Mine'))).toEqual(
       toSparse({ ...story, id: 'my-scenario', basedOn: story.id, title: 'Mine', shows: '', beats: [] }),
     );
   });

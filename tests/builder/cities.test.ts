@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineAt } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
-import { ownCities } from '../../src/scenario/builder/cities.ts';
-import { planOf } from '../../src/scenario/builder/city-rules.ts';
-import { zonesOf } from '../../src/scenario/builder/distances.ts';
+import { upstreamCities } from '../../src/scenario/builder/cities.ts';
+import { cityPlanOf } from '../../src/scenario/builder/city-rules.ts';
+import { upstreamZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
 import { newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
 import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
@@ -61,7 +61,7 @@ test('the preset of three cities can be built from the empty cluster', () => {
 test.each(PRESET_IDS)('the preset %s keeps its places, and serves writes on production timers', (id) => {
   const scenario = presetScenario(id, '');
   expect(placesOf(scenario)).toEqual(placesOf(presetLayout(id)));
-  expect(planOf(scenario)?.leaders).toBe(id.includes('cities') ? 'a' : undefined);
+  expect(cityPlanOf(scenario)?.leaders).toBe(id.includes('cities') ? 'a' : undefined);
   expect(timersOf(scenario).timers).toBe('real');
   const { service } = engineAt(scenario, 5 * US_PER_S).frame().outcome;
   expect(service.answered).toBeGreaterThan(10);
@@ -109,13 +109,13 @@ test('a city is removed once the others can hold all replicas', () => {
 
 test('after any edits of the places, the steppers still count all replicas @full', () => {
   const editsOf = (scenario: ScenarioDoc): readonly Edit[] => {
-    const cities = ownCities(scenario).map(({ id }) => id);
+    const cities = upstreamCities(scenario).map(({ id }) => id);
     return [
       { do: 'addCity' },
       { do: 'addChangefeed' },
       { do: 'removeServer', kind: 'pd', index: 0 },
       { do: 'removeServer', kind: 'store', index: 0 },
-      ...zonesOf(scenario.cluster).flatMap(({ id: zone }): Edit[] => [
+      ...upstreamZones(scenario.cluster).flatMap(({ id: zone }): Edit[] => [
         { do: 'removeZone', zone },
         { do: 'clients', zone },
         { do: 'addServer', kind: 'pd', zone },
@@ -140,9 +140,9 @@ test('after any edits of the places, the steppers still count all replicas @full
         const edit = must(edits[draw % edits.length], 'an edit');
         if (refusalOf(scenario, edit) !== null) continue;
         scenario = edited(scenario, edit);
-        if (ownCities(scenario).length < 2) continue;
+        if (upstreamCities(scenario).length < 2) continue;
         counted++;
-        const total = planOf(scenario)?.replicas.reduce((sum, { count }) => sum + count, 0);
+        const total = cityPlanOf(scenario)?.replicas.reduce((sum, { count }) => sum + count, 0);
         expect(total).toBe(scenario.cluster.replicas);
       }
     }),

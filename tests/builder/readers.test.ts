@@ -5,7 +5,7 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { shownZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type Edit, refusalOf } from '../../src/scenario/builder/edits.ts';
 import { loadOf } from '../../src/scenario/builder/load.ts';
-import { newScenario, ownCopy } from '../../src/scenario/builder/presets.ts';
+import { newScenario, editableCopy } from '../../src/scenario/builder/presets.ts';
 import { sideEffectOf } from '../../src/scenario/builder/side-effects.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { timersOf } from '../../src/scenario/document/timers.ts';
@@ -15,7 +15,7 @@ import { firstBank, readersOf, withoutReaders } from '../../src/scenario/workloa
 
 const ADD = { do: 'addReader', zone: 'az-3' } as const;
 const cities = edited(newScenario(''), { do: 'moveZone', zone: 'az-3', us: 30_000 });
-const story = (id: string) => ownCopy(must(libraryDoc(id), id), 'Mine');
+const story = (id: string) => editableCopy(must(libraryDoc(id), id), 'Mine');
 
 function made(before: ScenarioDoc, edit: Edit) {
   const next = applyEdit(before, edit);

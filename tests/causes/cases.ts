@@ -127,13 +127,13 @@ export function scenarioOf(id: SetupId, timers: Timers): ScenarioDoc {
 }
 
 /** An action as for `--do`, and the one that undoes it. `victims` are the processes or zones that it names. */
-export interface Harm {
+export interface Injection {
   readonly action: string;
   readonly repair: string;
   readonly victims: readonly string[];
 }
 
-export function stop(how: 'kill' | 'pause', process: string): Harm {
+export function stop(how: 'kill' | 'pause', process: string): Injection {
   return {
     action: `${how} process=${process}`,
     repair: `${how === 'kill' ? 'restart' : 'resume'} process=${process}`,
@@ -141,12 +141,12 @@ export function stop(how: 'kill' | 'pause', process: string): Harm {
   };
 }
 
-export function fault(text: string, id = 'f'): Harm {
+export function fault(text: string, id = 'f'): Injection {
   const victims = [...text.matchAll(/\b(?:process|from|to|az)=(?:az:)?(\S+)/g)].map(([, name = '']) => name);
   return { action: `fault id=${id} fault=${text}`, repair: `heal id=${id}`, victims };
 }
 
-export function harmsOf(id: SetupId): Harm[] {
+export function harmsOf(id: SetupId): Injection[] {
   const ofProcesses = Object.entries(SETUPS[id].victims).flatMap(([process, other]) => {
     const [own, link] = [`process=${process}`, `from=${process} to=${other}`];
     const ifAny = (pattern: RegExp, ...faults: string[]) => (pattern.test(process) ? faults : []);

@@ -2,20 +2,21 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { changed, deliveryOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryOf } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { durationOf } from '../../src/model/waterfall.ts';
-import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
-import { presentTrouble } from '../../src/ui/narration/situation.ts';
+import { describeCause } from '../../src/ui/base/cause-words.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
+import { presentTroubleText } from '../../src/ui/narration/situation.ts';
 import { say } from '../../src/ui/strings/index.ts';
 import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-words.ts';
 
 const S = US_PER_S;
 
 function played(id: string, seconds: number, script?: readonly string[]): EngineCore {
-  const scenario = script === undefined ? storyOf(id) : changed(storyOf(id, { commands: [] }), script);
+  const scenario =
+    script === undefined ? storyOf(id) : changedScenario(storyOf(id, { commands: [] }), script);
   const built = createCore(scenario, { history: true, isOpenEnded: true });
   if (!built.ok) throw new Error(built.error);
   built.value.advance(seconds * S);
@@ -73,8 +74,8 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
     '3.75s kill process=store-3',
   ]);
   const [frame, both] = [core.frame(), 'store 2 is cut off in zone 2, and store 3 is down'];
-  expect(plainOf(presentTrouble(frame) ?? '')).toBe(`No Region has a majority of replicas: ${both}.`);
-  expect(tellOnStage(must(deliveryOf(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(both);
+  expect(stripMarkup(presentTroubleText(frame) ?? '')).toBe(`No Region has a majority of replicas: ${both}.`);
+  expect(describeCause(must(deliveryOf(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(both);
   const waterfall = must(core.lagWaterfall({ id: 'cf-1', at: core.at }), 'a waterfall');
   expect(lagSentence(waterfall, frame)).toContain(both);
 });

@@ -3,19 +3,19 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { rootsOf } from '../../src/model/cause.ts';
 import { greatestFirst } from '../../src/model/cost.ts';
-import type { Cost } from '../../src/model/cost.ts';
+import type { Disruption } from '../../src/model/cost.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
-import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { describeCause } from '../../src/ui/base/cause-words.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { say } from '../../src/ui/strings/index.ts';
 import { withLightLoad } from '../light.ts';
 import { drawsOf, TEST_ALL } from '../matrix.ts';
@@ -79,15 +79,15 @@ function measured(core: EngineCore, from: SimTime, until: SimTime) {
   return { changefeed: worstUs, writes: core.frame().outcome.service.withoutServiceMs * US_PER_MS };
 }
 
-const causesIn = (costs: readonly Cost[]) => costs.flatMap(({ causes }) => causes.flatMap(rootsOf));
+const causesIn = (costs: readonly Disruption[]) => costs.flatMap(({ causes }) => causes.flatMap(rootsOf));
 
 /** After several commands, a sentence that tells a lag or a wait names a cause that the chart has too. */
-function expectCauseTold(core: EngineCore, story: ScenarioDoc, costs: readonly Cost[]): void {
-  const { plain } = toldOf(core, story);
+function expectCauseTold(core: EngineCore, story: ScenarioDoc, costs: readonly Disruption[]): void {
+  const { plain } = narrateRun(core, story);
   const hasSeveral = / and |after other/.test(plain.slice(0, plain.indexOf('. ')));
   if (!hasSeveral || !/ behind|waited,|lag reached/.test(plain)) return;
   const told = causesIn(costs).flatMap((says) => {
-    const present = tellOnStage(says, core.frame());
+    const present = describeCause(says, core.frame());
     return [present, say.story.effects.because([present]).slice('The cause: '.length, -1)];
   });
   expect
@@ -121,7 +121,7 @@ test.each(CASES)(
       const script = drawn.map(({ text }, i) => `${(from + (i * tenths) / 10).toFixed(1)}s ${text}`);
       const stretch = [from * US_PER_S, (from + lasts) * US_PER_S] as const;
       const runOf = (lines: readonly string[]) =>
-        coreOf(changed(story, [`${from}s continueRun`, ...lines]), lines === script);
+        coreOf(changedScenario(story, [`${from}s continueRun`, ...lines]), lines === script);
       const core = runOf(script);
       const whole = measured(core, ...stretch);
       if (core.refusals.length > 0) continue;

@@ -5,7 +5,7 @@ import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
 import { wrongIn } from './judge.ts';
 import { framesOf } from './play.ts';
 import type { Wait } from '../../src/model/cause.ts';
-import type { Harm, SetupId } from './cases.ts';
+import type { Injection, SetupId } from './cases.ts';
 
 const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
 
@@ -78,7 +78,7 @@ describe('with two harms', () => {
 
 describe('with a request during the harm', () => {
   /** The causes of each kind of waiter, some seconds after the request. */
-  function waitsAfter(setup: SetupId, harm: Harm, request: string) {
+  function waitsAfter(setup: SetupId, harm: Injection, request: string) {
     return framesOf(setup, 'watchable', [harm], [request], 8_900)
       .filter(({ outcome: { atMs } }) => atMs > 8_000)
       .flatMap(({ outcome }) => waitsOf(outcome));

@@ -1,13 +1,13 @@
-import { isDeadEnd, rootsOf, waitsOf } from '../../src/model/cause.ts';
+import { blocksUntilAction, rootsOf, waitsOf } from '../../src/model/cause.ts';
 import type { Cause, Wait } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { Timers } from '../../src/model/timers.ts';
-import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { resultWords } from '../../src/ui/state/outcome-words.ts';
-import { holdOf } from '../../src/ui/causes/line.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
-import { presentTrouble } from '../../src/ui/narration/situation.ts';
-import type { Harm } from './cases.ts';
+import { describeCause } from '../../src/ui/base/cause-words.ts';
+import { resultLabel } from '../../src/ui/state/outcome-words.ts';
+import { causeLineOf } from '../../src/ui/causes/line.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
+import { presentTroubleText } from '../../src/ui/narration/situation.ts';
+import type { Injection } from './cases.ts';
 import { SCHEDULES } from './play.ts';
 
 /** Judges causes by the harm that was done, and by figures that the search for a cause does not make. */
@@ -44,7 +44,7 @@ const LONGEST = {
 };
 
 /** What is wrong with the causes in these frames. `harms` are those that may be blamed. */
-export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonly Harm[]): string[] {
+export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonly Injection[]): string[] {
   const { repairAt } = SCHEDULES[timers];
   const wrong = new Map<string, number>();
   const note = (frame: Frame, all: readonly string[]) => {
@@ -74,7 +74,12 @@ function isBlame(cause: Cause): boolean {
   return rootsOf(cause).every(([kind]) => Object.values(ROOTS).includes(kind));
 }
 
-function misnamed(cause: Cause, { processes }: Frame, harms: readonly Harm[], isHarmed: boolean): string[] {
+function misnamed(
+  cause: Cause,
+  { processes }: Frame,
+  harms: readonly Injection[],
+  isHarmed: boolean,
+): string[] {
   const { says, who, end } = cause;
   if (!isBlame(cause)) {
     const victims = harms.flatMap((harm) => harm.victims).join();
@@ -96,7 +101,7 @@ function misnamed(cause: Cause, { processes }: Frame, harms: readonly Harm[], is
 /** While the harm lasts, a step or a timer must end the wait, or give way to the harm itself. */
 function claimOf({ what, cause }: Wait, timers: Timers): { text: string; ms: number }[] {
   if (!isBlame(cause)) return [{ text: `${what[0]} names only steps`, ms: LONGEST[timers].step }];
-  if (isDeadEnd(cause) || cause.end === 'heal-delay') return [];
+  if (blocksUntilAction(cause) || cause.end === 'heal-delay') return [];
   return [{ text: `${what.join()} is not ended by “${cause.end}”`, ms: LONGEST[timers].timer }];
 }
 
@@ -118,17 +123,17 @@ function unexplained({ outcome: { service, reads, delivery } }: Frame, timers: T
 /** Sentence, badge and Line say what the engine says. */
 function misprinted(frame: Frame): string[] {
   const causes = waitsOf(frame.outcome).map(({ cause }) => cause);
-  const sentence = plainOf(presentTrouble(frame) ?? '');
+  const sentence = stripMarkup(presentTroubleText(frame) ?? '');
   if (causes.length === 0) return sentence === '' ? [] : [`nothing waits, but: ${sentence}`];
   const isWhole =
-    causes.some(({ says }) => sentence.endsWith(` ${tellOnStage(says, frame)}.`)) &&
+    causes.some(({ says }) => sentence.endsWith(` ${describeCause(says, frame)}.`)) &&
     !/undefined|(cause|end|via)\.\w/.test(sentence);
   // The steps of a recovery pass too quickly to be read. A harm must be told.
   const isRightlySilent = sentence === '' && !causes.some(isBlame);
   return [
     ...(isWhole || isRightlySilent ? [] : [`the sentence is: ${sentence}`]),
-    ...(resultWords(frame.outcome).startsWith('OK') ? ['the badge says OK'] : []),
-    ...(causes.every((cause) => holdOf(frame, cause).ends.join() === cause.who.join())
+    ...(resultLabel(frame.outcome).startsWith('OK') ? ['the badge says OK'] : []),
+    ...(causes.every((cause) => causeLineOf(frame, cause).ends.join() === cause.who.join())
       ? []
       : ['a Line ends elsewhere']),
   ];
@@ -143,7 +148,7 @@ function wrongOverall(frames: readonly Frame[], repairAt: number): string[] {
   );
   const givenUp = all.filter(
     ({ what, cause }) =>
-      /changefeed|view/.test(what[0]) && isDeadEnd(cause) && !stillWaiting.includes(what.join()),
+      /changefeed|view/.test(what[0]) && blocksUntilAction(cause) && !stillWaiting.includes(what.join()),
   );
   return [
     ...givenUp

@@ -1,11 +1,11 @@
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { waitsOf } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS } from '../../src/model/time.ts';
 import type { Timers } from '../../src/model/timers.ts';
 import { scenarioOf } from './cases.ts';
-import type { Harm, SetupId } from './cases.ts';
+import type { Injection, SetupId } from './cases.ts';
 
 /** In ms. A harm lasts long enough for every timer that gets around it to run out. The steps are no multiples of any tick. */
 export const SCHEDULES = {
@@ -17,7 +17,7 @@ export const SCHEDULES = {
 export function framesOf(
   setup: SetupId,
   timers: Timers,
-  harms: readonly Harm[],
+  harms: readonly Injection[],
   asked: readonly string[] = [],
   endAt: number = SCHEDULES[timers].endAt,
 ): Frame[] {
@@ -27,7 +27,7 @@ export function framesOf(
     ...asked.map((action) => `${harmAt + 1_000}ms ${action}`),
     ...harms.map(({ repair }) => `${repairAt}ms ${repair}`),
   ];
-  const engine = engineOf(changed(scenarioOf(setup, timers), script), false);
+  const engine = engineOf(changedScenario(scenarioOf(setup, timers), script), false);
   const frames: Frame[] = [];
   let waitedAt: number = repairAt;
   for (let at = step + (harms.length > 0 ? harmAt : 0); at < Math.min(endAt, waitedAt + calm); at += step) {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed, deliveryOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryOf } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { resultWords } from '../../src/ui/state/outcome-words.ts';
+import { describeCause } from '../../src/ui/base/cause-words.ts';
+import { resultLabel } from '../../src/ui/state/outcome-words.ts';
 import { spansAt } from '../../src/ui/subjects/spans.ts';
 import { smallOf } from '../light.ts';
 import { tellerOf } from '../narration/teller.ts';
@@ -14,7 +14,7 @@ import { tellerOf } from '../narration/teller.ts';
 /** What the page says once a story's script is left. */
 
 function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
-  const engine = engineAt(changed(story, clicks), Math.round(seconds * US_PER_S));
+  const engine = engineAt(changedScenario(story, clicks), Math.round(seconds * US_PER_S));
   const frame = engine.frame();
   const tell = tellerOf(engine, story);
   const { cause, lagMs } = deliveryOf(frame.outcome, 'cf-1');
@@ -23,7 +23,7 @@ function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
     frame,
     tell,
     lagMs,
-    root: cause && tellOnStage(cause.says, frame),
+    root: cause && describeCause(cause.says, frame),
     steps: () => tell().steps.map(({ words }) => words),
   };
 }
@@ -39,7 +39,7 @@ test('after a capture’s death no store or Region is ever blamed', () => {
     engine.advance(engine.at + 100_000);
     const frame = engine.frame();
     const { cause } = deliveryOf(frame.outcome, 'cf-1');
-    roots.add(cause === null ? '' : tellOnStage(cause.says, frame));
+    roots.add(cause === null ? '' : describeCause(cause.says, frame));
   }
   expect([...roots].slice(0, 2)).toEqual(['capture B is down', 'capture A is taking over a span']);
   expect([...roots].join()).not.toMatch(/Region|store/);
@@ -98,7 +98,7 @@ test('the badge says that writes wait before the result changes', () => {
     17,
     '10s fault id=f fault=partition-az az=az-2',
   ).frame;
-  expect([outcome.result, resultWords(outcome)]).toEqual(['ok', 'Writes wait']);
+  expect([outcome.result, resultLabel(outcome)]).toEqual(['ok', 'Writes wait']);
 });
 
 test('the report follows a Region’s resolved ts to its root', () => {

@@ -3,14 +3,14 @@ import type { Recording } from '../../src/ui/subjects/recorded.ts';
 import { expectRecorded, readRecording } from './recording.ts';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { otherRecovery, withoutCdc } from '../../src/scenario/document/baselines.ts';
+import { withOtherRecoveryMethod, withoutCdc } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
-import { alternativeOf, HEADLINES } from '../../src/scenario/library/design-of.ts';
+import { cardBaselineOf, HEADLINE_FIGURES } from '../../src/scenario/library/design-of.ts';
 import { measured } from '../measured.ts';
 
 type Headline = Recording['cards'][DesignId];
@@ -18,13 +18,13 @@ const recorded = () => readRecording().cards;
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
 
 function headlineOf(design: DesignId, story = openerOf(design)): Headline {
-  const other = alternativeOf(design, story);
+  const other = cardBaselineOf(design, story);
   // Without another run, the story has both clusters, the global one first.
   const sides =
     other === null
       ? playPoint(story).toReversed()
       : [story, { ...other, stopWhenDrained: story.stopWhenDrained }].flatMap(playPoint);
-  const figure = (side: number) => must(sides[side]?.figures[HEADLINES[design]], 'a figure');
+  const figure = (side: number) => must(sides[side]?.figures[HEADLINE_FIGURES[design]], 'a figure');
   return { own: figure(0), baseline: figure(1) };
 }
 
@@ -41,7 +41,7 @@ test.each<[DesignId, string, Change, Range, Range]>([
     'rawkv-cdc',
     'PD answers 5 ms later, which only a write that asks it waits for',
     (story) =>
-      changed(
+      changedScenario(
         story,
         [1, 2, 3].map((n) => `0s fault id=f${n} fault=slow-link from=pd-1 to=store-${n} addUs=5ms`),
       ),
@@ -121,10 +121,12 @@ test.each(DESIGN_IDS)(
 );
 
 test('without CDC no write waits for PD, and a redo log is measured without syncpoints', () => {
-  const story = changed(openerOf('rawkv-cdc'), ['1s kill process=pd-1']);
+  const story = changedScenario(openerOf('rawkv-cdc'), ['1s kill process=pd-1']);
   expect(measured(withoutCdc(story), 6 * US_PER_S).summary.figures).toMatchObject({
     failedWrites: 0,
     waitedWrites: 0,
   });
-  expect(otherRecovery(openerOf('undo'))?.cluster.changefeeds[0]).not.toHaveProperty('syncpointIntervalUs');
+  expect(withOtherRecoveryMethod(openerOf('undo'))?.cluster.changefeeds[0]).not.toHaveProperty(
+    'syncpointIntervalUs',
+  );
 });

@@ -1,21 +1,21 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf as checkedEngineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { otherRecovery } from '../../src/scenario/document/baselines.ts';
+import { withOtherRecoveryMethod } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { baselineOf } from '../../src/scenario/library/design-of.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
 import { clickRows } from '../../src/ui/narration/click-table.ts';
-import { columnsOf, nameOfSide, rowsOf } from '../../src/ui/narration/design-table.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { designColumns, nameOfSide, designTableRows } from '../../src/ui/narration/design-table.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
-import { say, speak } from '../../src/ui/strings/index.ts';
+import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
 import { tellerOf } from '../narration/teller.ts';
 import { cellsOf } from '../stories/cells.ts';
@@ -29,7 +29,7 @@ const FIRST = storyOf('a-store-dies');
 
 function runOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineOf(story);
-  for (const { at, ...action } of changed({ ...story, commands: [] }, clicks).commands) {
+  for (const { at, ...action } of changedScenario({ ...story, commands: [] }, clicks).commands) {
     engine.advance(at, Infinity, true);
     click(engine, action, { keeps: 'nothing', continues: 'always' });
   }
@@ -40,12 +40,12 @@ function runOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
 /** Those that lie ahead are in brackets. */
 function stepsOf(story: ScenarioDoc, seconds: number, ...clicks: string[]): string {
   const engine = runOf(story, seconds, ...clicks);
-  return toldOf(engine, story)
+  return narrateRun(engine, story)
     .steps.map(({ words, at }) => ((at ?? Infinity) <= engine.at ? words : `(${words})`))
     .join(', ');
 }
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test('a click does not borrow the steps of an earlier one', () => {
   expect(stepsOf(FIRST, 3.36, '1.61s kill process=store-3', '2.73s restart process=store-3')).toBe('');
@@ -87,12 +87,12 @@ test('nothing is promised without etcd, or of a stopped view', () => {
 
 test('a shift is told as all pairs measured it', () => {
   const engine = runOf(FIRST, 7, '3.93s transferLeader region=4 store=2');
-  expect(toldOf(engine, FIRST).plain).toMatch(/now take 0\.[345] ms longer/);
+  expect(narrateRun(engine, FIRST).plain).toMatch(/now take 0\.[345] ms longer/);
 });
 
 test('the mean is of all writes up to the playhead', () => {
   const engine = runOf(FIRST, 5, '2s transferLeader region=4 store=3');
-  const { experiment, stepsFrom: from } = toldOf(engine, FIRST, 0, Infinity);
+  const { experiment, stepsFrom: from } = narrateRun(engine, FIRST, 0, Infinity);
   const { name, cells } = must(clickRows(must(experiment, 'an experiment'), null)[0], 'a row');
   expect(name).toBe('Mean write');
   const { doc, at: to } = engine;
@@ -102,7 +102,7 @@ test('the mean is of all writes up to the playhead', () => {
 });
 
 function litRows(story: ScenarioDoc, seconds: number, ...clicks: string[]): string[] {
-  const { experiment } = toldOf(runOf(story, seconds, ...clicks), story, 0, Infinity);
+  const { experiment } = narrateRun(runOf(story, seconds, ...clicks), story, 0, Infinity);
   return clickRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) => (isLit ? name : []));
 }
 
@@ -120,7 +120,7 @@ test('a wait of seconds against its absence is lit before the experiment is deci
 test('a cut-off leader is not said to be gone', () => {
   const engine = runOf(FIRST, 2.4, '2s fault id=f fault=partition-az az=az-2');
   expect(engine.frame().regions.filter(({ leader }) => leader === 2)).not.toEqual([]);
-  expect(toldOf(engine, FIRST).plain).not.toContain('no leader');
+  expect(narrateRun(engine, FIRST).plain).not.toContain('no leader');
 });
 
 test('nothing flows into a zone that is cut off, or is billed for it', () => {
@@ -146,7 +146,7 @@ test('slowness that outlasts the experiment is told', () => {
     '2.34s pause process=store-3',
     '3.63s fault id=f fault=slow-disk process=store-2 io=all',
   );
-  expect(toldOf(engine, FIRST, 0, Infinity).plain).toContain('Later writes were slow too.');
+  expect(narrateRun(engine, FIRST, 0, Infinity).plain).toContain('Later writes were slow too.');
 });
 
 test('views that were already down count as restarted', () => {
@@ -163,17 +163,20 @@ test('views that were already down count as restarted', () => {
     click(engine, action, { keeps: 'nothing', continues: 'always' });
   const other = baselineOf(design, engine.doc);
   const measure = (doc: ScenarioDoc) => measured(doc, engine.at, 7_570_000);
-  const [row] = rowsOf(
+  const [row] = designTableRows(
     design,
-    columnsOf({ design, own: measure(engine.doc), baseline: other && measure(other) }),
+    designColumns({ design, own: measure(engine.doc), baseline: other && measure(other) }),
   );
   expect(row).toEqual({ name: 'Views restarted', cells: ['3 of 3', '3 of 3'] });
 });
 
 test('a disaster’s moment does not read as its loss, and a baseline says that it lacks the redo log', () => {
   const { doc, at } = runOf(storyOf('dr-store-outage'), 6.5, '5.78s disaster', '6.12s recover way=flashback');
-  const [own, baseline] = [measured(doc, 0, at), measured(must(otherRecovery(doc), 'a baseline'), 0, at)];
-  expect(columnsOf({ design: 'undo', own, baseline }).map((side) => nameOfSide(side, 'short'))).toEqual([
+  const [own, baseline] = [
+    measured(doc, 0, at),
+    measured(must(withOtherRecoveryMethod(doc), 'a baseline'), 0, at),
+  ];
+  expect(designColumns({ design: 'undo', own, baseline }).map((side) => nameOfSide(side, 'short'))).toEqual([
     'flashback',
     'undo, no log',
   ]);
@@ -183,7 +186,7 @@ test('a disaster’s moment does not read as its loss, and a baseline says that 
 test.each(['en', 'zh'] as const)(
   'figures that print alike are not set against each other: %s',
   async (language) => {
-    await speak(language);
+    await loadLanguage(language);
     const [{ effects }, { results }] = [say.story, say.designs];
     const [a, b] = [77_010_000, 77_020_000];
     const sides = ['a', 'b'].map((name) => ({ name, count: 77 }));
@@ -212,7 +215,7 @@ test('a violation that the run had before a click is not told as its result', ()
   const engine = checkedEngineOf(doc);
   engine.advance(now);
   expect(engine.marks().some(({ kind, at }) => kind === 'violation' && at > 4_460_000)).toBe(true);
-  expect(toldOf(engine, story).plain).toMatch(/A guarantee was broken earlier\.$/);
+  expect(narrateRun(engine, story).plain).toMatch(/A guarantee was broken earlier\.$/);
 });
 
 test('no Region of the sorter is the lowest while one without a stream holds the watermark', () => {
@@ -236,7 +239,9 @@ test('views that commit together with a slow one are not said to go on', () => {
 test('the worst age names the view that it leaves out', () => {
   const design = 'partial-checkpoints';
   const own = measured(must(stepRun({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
-  expect(rowsOf(design, columnsOf({ design, own, baseline: null }))[1]?.name).toBe('Worst age except alike');
+  expect(designTableRows(design, designColumns({ design, own, baseline: null }))[1]?.name).toBe(
+    'Worst age except alike',
+  );
 });
 
 test('a former leader’s copies are not counted beside the new one’s', () => {
@@ -274,7 +279,7 @@ test('without agents, every follower has one ribbon after the leader has moved',
 test('a client that the script has killed does not hide what a click did', () => {
   const story = storyOf('stuck-lock');
   const engine = runOf(story, 7.82, '4.99s killAz az=az-2', '6.17s splitRegion region=2');
-  expect(toldOf(engine, story).plain).toMatch(/capture A is down\.$/);
+  expect(narrateRun(engine, story).plain).toMatch(/capture A is down\.$/);
 });
 
 test('“caught up” waits for a target that lacks a change below the checkpoint', () => {

@@ -5,10 +5,10 @@ import { hash32 } from '../../src/base/hash.ts';
 import { playPoint } from '../../src/engine/figures/play-point.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { parseDuration } from '../../src/model/time.ts';
-import { figuresBy, type PlottedId, type PointLine } from '../../src/model/trade-off.ts';
+import { buildPointFigures, type PlottedId, type CurveKind } from '../../src/model/trade-off.ts';
 import { DIAL_IDS, type DialId } from '../../src/scenario/trade-off/dials.ts';
 import { nameOfPoint, planVary, type VaryPlan } from '../../src/scenario/trade-off/plan.ts';
-import { resultOfPoint, type PointAnswers } from '../../src/scenario/trade-off/report.ts';
+import { resultOfPoint, type PlanResults } from '../../src/scenario/trade-off/report.ts';
 import { measured } from '../measured.ts';
 import { expectRecorded, readRecording, RECORD_AGAIN } from './recording.ts';
 
@@ -26,7 +26,7 @@ function hashOf(id: DialId): number {
   return hash32(JSON.stringify([golden, documents]));
 }
 
-type Bounds = readonly (readonly [PointLine, PlottedId, least: number, most: number])[];
+type Bounds = readonly (readonly [CurveKind, PlottedId, least: number, most: number])[];
 
 /** What follows from each protocol, for a value in ms. The protocol pages give the reasons. */
 const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
@@ -61,7 +61,7 @@ const ARITHMETIC: Readonly<Record<DialId, (value: number) => Bounds>> = {
   'a-store-dies': (tick) => [['own', 'withoutServiceMs', 8 * tick, 20 * tick + 300]],
 };
 
-function missesOf(id: DialId, plan: VaryPlan, answers: PointAnswers): string[] {
+function missesOf(id: DialId, plan: VaryPlan, answers: PlanResults): string[] {
   return plan.points.flatMap((point) => {
     const { status, figures } = must(resultOfPoint(plan, answers, point), 'a result');
     const value = Number(point.value) || (parseDuration(point.value) ?? 0) / 1_000;
@@ -89,7 +89,7 @@ test.each(DIAL_IDS)(
 
 test.each(DIAL_IDS)('a recorded point of %s has the figures that the page measures in its run', (id) => {
   const { summary, frame } = measured(must(planOf(id).runs[0], 'a run'));
-  const figures = figuresBy((name) => {
+  const figures = buildPointFigures((name) => {
     const value = summary.figures[name];
     return value === null ? null : (expect.closeTo(value, 2) as number);
   });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { layoutOf, ownTimersOf } from '../../src/scenario/layouts/layout.ts';
+import { layoutOf, customTimersOf } from '../../src/scenario/layouts/layout.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { say } from '../../src/ui/strings/index.ts';
 import { quickButtons } from '../offers.ts';
 import { engineOf } from './moment.ts';
@@ -16,9 +16,11 @@ function momentOf(id: string, seconds: number, first: string, ...clicks: string[
   const story = storyOf(id);
   const from = Number.parseFloat(first);
   const commands = story.commands.filter(({ at }) => at < from * US_PER_S);
-  const engine = engineOf(changed({ ...story, commands }, [`${from}s continueRun`, first, ...clicks]));
+  const engine = engineOf(
+    changedScenario({ ...story, commands }, [`${from}s continueRun`, first, ...clicks]),
+  );
   engine.advance(seconds * US_PER_S, Infinity, true);
-  return { engine, frame: engine.frame(), tell: () => toldOf(engine, story) };
+  return { engine, frame: engine.frame(), tell: () => narrateRun(engine, story) };
 }
 
 test('a checkpoint that is still at the start is as old as the run, in the bar, the chart and the table', () => {
@@ -86,8 +88,8 @@ test('downstream has the name that the stage gives it, and a speed is no odd fra
 
 test('a layout names the timers that are not production’s', () => {
   const timersWith = (...set: string[]) => {
-    const layout = layoutOf(changed(withTimers(storyOf('first-light'), 'real'), [], set));
-    return ownTimersOf(must(layout.ok ? layout.value : null, 'a layout'));
+    const layout = layoutOf(changedScenario(withTimers(storyOf('first-light'), 'real'), [], set));
+    return customTimersOf(must(layout.ok ? layout.value : null, 'a layout'));
   };
   expect(timersWith()).toEqual([]);
   expect(timersWith('config.raft.tickUs=100ms', 'config.raft.leaderLeaseUs=900ms')[0]).toMatch(
@@ -96,10 +98,12 @@ test('a layout names the timers that are not production’s', () => {
 });
 
 test('a transfer by the script is not told as an election after a click', () => {
-  const story = changed(storyOf('a-store-dies', { commands: [] }), ['2.3s transferLeader region=4 store=2']);
-  const engine = engineOf(changed(story, ['2s kill process=capture-b']));
+  const story = changedScenario(storyOf('a-store-dies', { commands: [] }), [
+    '2.3s transferLeader region=4 store=2',
+  ]);
+  const engine = engineOf(changedScenario(story, ['2s kill process=capture-b']));
   engine.advance(2.5 * US_PER_S);
-  expect(toldOf(engine, story).plain).toBe(
+  expect(narrateRun(engine, story).plain).toBe(
     'You killed capture B. Its spans stand still until its lease runs out.',
   );
 });

@@ -1,23 +1,28 @@
 import { expect, test } from 'vitest';
 import { effectsText, outcomeText, resultLine } from '../../src/cli/outcome-text.ts';
 import { effectsBetween } from '../../src/engine/index.ts';
-import { bare, changed, played, sentencesOf } from '../../src/engine/outcome/testing.ts';
+import {
+  storyWithoutCommands,
+  changedScenario,
+  playToEnd,
+  sentencesOf,
+} from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const KILL_PD = '1s kill process=pd-1';
-const STORY = bare('az-move', 7);
+const STORY = storyWithoutCommands('az-move', 7);
 
 test('refused writes are time without service, with their cause, until timestamps are back', () => {
-  const engine = engineAt(changed(STORY, [KILL_PD, '5.5s restart process=pd-1']), 5.4 * US_PER_S);
+  const engine = engineAt(changedScenario(STORY, [KILL_PD, '5.5s restart process=pd-1']), 5.4 * US_PER_S);
   const { service } = engine.frame().outcome;
   expect(service.withoutServiceMs).toBeGreaterThan(500);
   expect(service.gaps.map(({ cause }) => cause)).toContain('refused');
   expect(service.waits).toMatchObject([{ refused: true, cause: { who: ['pd-1'], end: 'restart' } }]);
   expect(service.latency?.count).toBe(service.offered - service.failed);
-  expect(toldOf(engine, STORY).plain).toMatch(
+  expect(narrateRun(engine, STORY).plain).toMatch(
     /^You killed pd-1\. Writes to .* fail for lack of timestamps: pd-1 is down\.$/,
   );
   engine.advance(7 * US_PER_S);
@@ -25,8 +30,8 @@ test('refused writes are time without service, with their cause, until timestamp
 });
 
 test('a run whose writes fail is introduced as worse, and not as faster', () => {
-  const runOf = (scenario: ScenarioDoc) => ({ ...played(scenario).report(), scenario });
-  const [a, b] = [runOf(STORY), runOf(changed(STORY, [KILL_PD]))];
+  const runOf = (scenario: ScenarioDoc) => ({ ...playToEnd(scenario).report(), scenario });
+  const [a, b] = [runOf(STORY), runOf(changedScenario(STORY, [KILL_PD]))];
   const effects = effectsBetween(a, b);
   const text = effectsText(effects.ok ? effects.value : [], a.outcome, b.outcome, false);
   expect(text).toMatch(/^b is worse/);
@@ -41,7 +46,7 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
     '2s txnBegin txn=b',
     '2s txnUpdate txn=b account=3',
   ];
-  const { outcome } = played(bare('txn-deadlock', 6), script, [
+  const { outcome } = playToEnd(storyWithoutCommands('txn-deadlock', 6), script, [
     'config.txn.lockWaitTimeoutUs=3s',
     'stopWhenDrained=false',
   ]).report();
@@ -55,6 +60,6 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
 
 test('a run that ends inside an outage says so in its last line', () => {
   const story = storyOf('a-store-dies', { untilUs: 6 * US_PER_S });
-  const line = resultLine(played(story, [], ['config.raft.electionTicks=200']).report().outcome);
+  const line = resultLine(playToEnd(story, [], ['config.raft.electionTicks=200']).report().outcome);
   expect(line).toMatch(/writes still wait.*the run ends in an outage: no service for Region/);
 });

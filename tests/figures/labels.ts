@@ -1,6 +1,6 @@
 import type { EngineCore } from '../../src/engine/core.ts';
 import { rootsOf } from '../../src/model/cause.ts';
-import type { Cost } from '../../src/model/cost.ts';
+import type { Disruption } from '../../src/model/cost.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { SimTime } from '../../src/model/time.ts';
@@ -9,7 +9,7 @@ import type { ScenarioCommand } from '../../src/scenario/document/document.ts';
 import { isTestWrite } from '../../src/scenario/document/test-write.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
 import { costsOn, labelsOf } from '../../src/ui/story/cost-labels.ts';
-import type { Label, Quantity } from '../../src/ui/story/cost-labels.ts';
+import type { Label, PlotMetric } from '../../src/ui/story/cost-labels.ts';
 import { CHARTS } from '../../src/ui/story/parts.ts';
 import { engineOf } from './moment.ts';
 
@@ -80,7 +80,7 @@ function trialOf(engine: EngineCore, others: Others): Trial {
   return { engine, frame: engine.frame(), acts, without };
 }
 
-function plotsOf({ engine, frame }: Trial): (readonly [Quantity, place: number])[] {
+function plotsOf({ engine, frame }: Trial): (readonly [PlotMetric, place: number])[] {
   const design = designOf(engine.doc);
   const chart = design === null ? 'latency' : CHARTS[design];
   if (chart === 'view-age') return frame.streams.map((_, place) => [chart, place]);
@@ -91,7 +91,7 @@ function plotsOf({ engine, frame }: Trial): (readonly [Quantity, place: number])
 }
 
 /** A labelled cost is gone without the commands, and what a label names is needed for it, or is enough for it. */
-function misnamed(quantity: Quantity, cost: Cost, labels: readonly Label[], trial: Trial): string[] {
+function misnamed(quantity: PlotMetric, cost: Disruption, labels: readonly Label[], trial: Trial): string[] {
   const { frame, acts, without } = trial;
   const before = acts.filter(({ at }) => at <= cost.to);
   const sizeWithout = (left: Commands) => sizeOf(quantity, cost, without(left));
@@ -114,7 +114,12 @@ function misnamed(quantity: Quantity, cost: Cost, labels: readonly Label[], tria
 }
 
 /** A lag that is now well above that of the run without commands has a label. */
-function unlabelled(quantity: Quantity, place: number, costs: readonly Cost[], trial: Trial): string[] {
+function unlabelled(
+  quantity: PlotMetric,
+  place: number,
+  costs: readonly Disruption[],
+  trial: Trial,
+): string[] {
   const { engine, frame, acts, without } = trial;
   const { at } = engine;
   const isPlotted = (kind: string, id: string) =>
@@ -133,7 +138,7 @@ function unlabelled(quantity: Quantity, place: number, costs: readonly Cost[], t
 }
 
 /** What a run plots where a cost is. */
-function sizeOf(quantity: Quantity, { of, id, from, to, peak }: Cost, run: EngineCore): number {
+function sizeOf(quantity: PlotMetric, { of, id, from, to, peak }: Disruption, run: EngineCore): number {
   if (peak === null) {
     const { figures } = run.summary(Math.min(from, run.at), Math.min(to, run.at));
     return (figures.withoutServiceMs ?? 0) * US_PER_MS;

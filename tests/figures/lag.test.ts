@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { outcomeText } from '../../src/cli/outcome-text.ts';
-import { changed, deliveryOf, sentencesOf } from '../../src/engine/outcome/testing.ts';
+import { changedScenario, deliveryOf, sentencesOf } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { lagAt } from '../../src/model/journal.ts';
 import { isCompleteToCheckpoint } from '../../src/model/refuted.ts';
@@ -18,7 +18,7 @@ test.each([
   ['fast', FAST, ['2s kill process=capture-b', '6s kill process=store-3'], 9],
   ['production', PRODUCTION, CUT, 30],
 ])('on %s timers the printed lag is the curve’s at every sample', (_, story, script, seconds) => {
-  const engine = engineOf(changed(story, script));
+  const engine = engineOf(changedScenario(story, script));
   for (let at = 130 * US_PER_MS; at <= seconds * US_PER_S; at += 130 * US_PER_MS) {
     engine.advance(at);
     const printedUs = must(lagUsOf(engine.frame(), 'cf-1'), 'a lag');
@@ -32,7 +32,7 @@ test.each([
 });
 
 test('keys that a scan has overtaken are told as that, and not as lag', () => {
-  const engine = engineOf(changed(PRODUCTION, CUT), false);
+  const engine = engineOf(changedScenario(PRODUCTION, CUT), false);
   engine.advance(22 * US_PER_S);
   const { outcome } = engine.frame();
   const delivery = deliveryOf(outcome, 'cf-1');

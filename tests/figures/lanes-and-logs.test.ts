@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS } from '../../src/model/time.ts';
-import { playOn, slowMotionOf } from '../../src/ui/narration/pace.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { advancePlayhead, slowMotionOf } from '../../src/ui/narration/pace.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { logAt } from '../../src/ui/subjects/log.ts';
-import { logsNotApplied } from '../../src/ui/subjects/open-log.ts';
+import { regionsApplyingLate } from '../../src/ui/subjects/open-log.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
 
@@ -46,7 +46,7 @@ test('a merge that two stores have not applied is named and striped, and cuts th
   const engine = engineOf(storyOf('merged-away'), false);
   engine.advance(ms(2_350));
   const [frame, records] = [engine.frame(), recordsOf(engine.doc, engine.at)];
-  expect(logsNotApplied(frame)[0]).toBe(2);
+  expect(regionsApplyingLate(frame)[0]).toBe(2);
   const { rows, indexes } = logAt(records, 2, frame.at, null, frame.peers);
   expect(indexes.slice(0, 2)).toEqual([85, 80]);
   expect(rows.map(({ appliedTo }) => appliedTo)).toEqual([80, 80, undefined]);
@@ -72,11 +72,11 @@ test.each([
   const engine = engineOf({ ...story, commands: [{ ...action, at: from }] }, true);
   engine.advance(from);
   expect(gapsIn(engine.frame())).toEqual([]);
-  const { steps, stepsFrom } = toldOf(engine, story, ms(1_000));
+  const { steps, stepsFrom } = narrateRun(engine, story, ms(1_000));
   const pace = slowMotionOf(stepsFrom, steps, story.rate);
   const end = Math.max(...steps.map(({ at }) => at ?? 0)) + ms(200);
   const seenUs = { ended: 0, scanning: 0 };
-  for (let at = from; at < end; at = playOn(pace, at, ms(20), story.rate)) {
+  for (let at = from; at < end; at = advancePlayhead(pace, at, ms(20), story.rate)) {
     engine.advance(Math.floor(at));
     const states = new Set(gapsIn(engine.frame()).map((gap) => gap.state));
     for (const state of states) seenUs[state] += ms(20);

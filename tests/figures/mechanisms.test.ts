@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { SorterView } from '../../src/model/sorter-view.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { DESIGN_IDS, designListing, type DesignId } from '../../src/scenario/library/designs.ts';
+import { DESIGN_IDS, designOfStory, type DesignId } from '../../src/scenario/library/designs.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
 import { stepHref, stepsOf } from '../../src/scenario/library/paths.ts';
 import { readAddress, runAddress, writeAddress } from '../../src/scenario/link/address.ts';
@@ -39,7 +39,7 @@ test.each(DESIGN_IDS)(
         value: { address: { kind: 'path', design, step } },
       });
       expect((await writeAddress(runAddress(run))).ok).toBe(true);
-      expect(designListing(run.id), run.id).toBe(design);
+      expect(designOfStory(run.id), run.id).toBe(design);
     }
   },
 );
@@ -90,7 +90,7 @@ test('a late Region leaves transfers half in the sorter, and without the gate ha
 
 test('a dead capture has no sorter, until its successor has', () => {
   const engine = engineAt(
-    changed(storyOf('a-store-dies', { commands: [] }), ['2s kill process=capture-b']),
+    changedScenario(storyOf('a-store-dies', { commands: [] }), ['2s kill process=capture-b']),
     3,
   );
   expect(engine.sorter('cf-1', 'h')).toMatchObject({ process: null, lines: [] });

@@ -9,14 +9,14 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { wayBackOf } from '../../src/ui/base/playable.ts';
+import { rewindTargetOf } from '../../src/ui/base/playable.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { clientVerb } from '../../src/ui/narration/client-verb.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
-import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
-import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
+import { traceKindsToKeep } from '../../src/ui/subjects/for-story.ts';
 import { isImported } from '../../src/scenario/document/imported.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
@@ -58,7 +58,7 @@ export function engineOf(story: ScenarioDoc): EngineCore {
     history: true,
     isOpenEnded: true,
     checks: [],
-    keptKinds: kindsToKeep(story),
+    keptKinds: traceKindsToKeep(story),
   });
   if (!built.ok) throw new Error(built.error);
   return built.value;
@@ -116,7 +116,7 @@ export function drawMoment(seed: number, mayTouch = true, id?: string) {
 /** A click on the client, on PD, or on the newest arrow, for which the run goes back. */
 function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
-  if (touch === null || wayBackOf(frame) !== null) return [];
+  if (touch === null || rewindTargetOf(frame) !== null) return [];
   if (touch === 'balance') return balanceOffers(frame).flatMap(({ action, also = [] }) => [action, ...also]);
   if (touch === 'write') {
     const verb = clientVerb(scenario, scenario.commands, frame, chosenRegion(frame, null, null));
@@ -136,7 +136,7 @@ function touchOf(touch: string | null, engine: EngineCore): readonly Action[] {
 export function verbClicks(engine: EngineCore): Action[][] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = chosenRegion(frame, null, null);
-  const usual = verbsOf(frame, region, null, undefined);
+  const usual = defaultVerbs(frame, region, null, undefined);
   return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual }).flatMap((verb) =>
     verb.action === null ? [] : [[verb.action, ...(verb.also ?? [])]],
   );

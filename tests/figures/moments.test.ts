@@ -1,15 +1,15 @@
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { writesRows } from '../../src/scenario/workloads/traits.ts';
 import { clickRows } from '../../src/ui/narration/click-table.ts';
-import { columnsOf, rowsOf } from '../../src/ui/narration/design-table.ts';
+import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
 import { drawMoment, engineOf, measured } from './moment.ts';
 import { wrongPictures } from './pictures.ts';
@@ -32,7 +32,7 @@ const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED.keys()])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;
-type Told = ReturnType<typeof toldOf>;
+type Told = ReturnType<typeof narrateRun>;
 
 function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly TraceRecord[]): string[] {
   const { engine, story } = moment;
@@ -67,8 +67,8 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   if (design !== null) {
     const other = baselineOf(design, doc);
     const baseline = other && measured(other, from, at);
-    const sides = columnsOf({ design, own: { scenario: doc, frame, summary }, baseline });
-    const rows = rowsOf(design, sides);
+    const sides = designColumns({ design, own: { scenario: doc, frame, summary }, baseline });
+    const rows = designTableRows(design, sides);
     for (const [i, side] of sides.entries()) {
       const run =
         side.isBaseline && baseline
@@ -143,13 +143,13 @@ test.each([
   ['1s kill process=capture-b', 2.5, 3.5],
 ])('the steps of %s keep their times beside a harmless click at %f s', (click, extraAt, seconds) => {
   const story = storyOf('a-store-dies', { commands: [] });
-  const slowed = changed(story, [`${extraAt}s fault id=f fault=slow-disk process=store-1 addUs=1us`]);
-  const engine = engineOf(changed(slowed, [click]));
+  const slowed = changedScenario(story, [`${extraAt}s fault id=f fault=slow-disk process=store-1 addUs=1us`]);
+  const engine = engineOf(changedScenario(slowed, [click]));
   engine.advance(seconds * US_PER_S);
   // A later fault of the script would take over the sentence, so it is left out.
-  const alone = extraAt < 1 ? engine : engineOf(changed(story, [click]));
+  const alone = extraAt < 1 ? engine : engineOf(changedScenario(story, [click]));
   alone.advance(engine.at);
-  const told = [toldOf(alone, slowed, 0), toldOf(engine, story, 0)];
+  const told = [narrateRun(alone, slowed, 0), narrateRun(engine, story, 0)];
   const [plain = [], clicked = []] = told.map(({ steps, stepsFrom }) => {
     return steps.flatMap(({ words, at }) =>
       at === null || at > engine.at ? [] : `${words} +${at - stepsFrom}`,
@@ -171,7 +171,7 @@ test('a row or a promised step that the judge does not know is wrong', () => {
 test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', async (seed) => {
   const moment = drawMoment(seed, !ONCE_FAILED.has(seed), ONCE_FAILED.get(seed));
   const { engine, story, refused } = moment;
-  const [told, frame] = [toldOf(engine, story, 0, Infinity), engine.frame()];
+  const [told, frame] = [narrateRun(engine, story, 0, Infinity), engine.frame()];
   const records = recordsOf(engine.doc, engine.at);
   const where = `${story.id} at ${engine.at} µs: ${told.plain}`;
   expect(

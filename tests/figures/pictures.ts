@@ -10,7 +10,7 @@ import { TS_ZERO, type Ts } from '../../src/model/ts.ts';
 import { subjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureOf, type Picture } from '../../src/ui/subjects/picture.ts';
 import { sorterKeyOf } from '../../src/ui/subjects/sorter-key.ts';
-import { recordsFor } from '../../src/ui/subjects/subject.ts';
+import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
 
@@ -41,7 +41,7 @@ export async function pictureAt(engine: EngineCore): Promise<Picture> {
   return pictureOf(
     subject,
     engine.frame(),
-    await recordsFor(subject, engine.at, async (filter) => engine.search(filter, undefined)),
+    await fetchSubjectRecords(subject, engine.at, async (filter) => engine.search(filter, undefined)),
   );
 }
 

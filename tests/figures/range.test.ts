@@ -4,7 +4,7 @@ import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { TimeRange } from '../../src/model/range.ts';
@@ -149,7 +149,9 @@ describe.each([
 test('a range before the first write is empty, and one in an outage has only writes that wait or fail', () => {
   const script = ['2s kill process=store-2', '2s kill process=store-3'];
   const run = recorded(
-    changed(storyOf('a-store-dies', { commands: [], untilUs: 60 * S }), script, ['workload[0].endAtUs=60s']),
+    changedScenario(storyOf('a-store-dies', { commands: [], untilUs: 60 * S }), script, [
+      'workload[0].endAtUs=60s',
+    ]),
   );
   run.engine.advance(50 * S, Infinity, true);
   expect(expectTrue(run, { from: MS, to: 2 * MS })).toMatchObject({ latencyCount: 0, writeP99Ms: null });
@@ -163,7 +165,7 @@ test('a range that is older than the kept writes and records is exact, and the l
   const bare = storyOf('one-write', { commands: [], beats: [], untilUs: 60 * S });
   const [load] = storyOf('a-store-dies').workload;
   const run = recorded({
-    ...changed(
+    ...changedScenario(
       { ...bare, workload: [must(load, 'a load')] },
       [],
       ['workload.threads=64', 'workload.thinkUs=0'],

@@ -5,15 +5,15 @@ import { click } from '../../src/engine/free-play.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { actionsOf, replayedCommands } from '../../src/scenario/library/lessons/switches.ts';
 import { stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
-import type { PathPlace } from '../../src/scenario/library/paths.ts';
-import { scaleOf } from '../../src/ui/pictures/clocks-scale.ts';
-import { sourceOf } from '../../src/ui/subjects/accounts.ts';
+import type { PathStepRef } from '../../src/scenario/library/paths.ts';
+import { timestampScaleOf } from '../../src/ui/pictures/clocks-scale.ts';
+import { accountSourcesOf } from '../../src/ui/subjects/accounts.ts';
 import { engineOf } from './moment.ts';
 import { pictureAt } from './pictures.ts';
 
-const engineFor = (place: PathPlace) => engineOf(must(stepRun(place), 'a step'));
+const engineFor = (place: PathStepRef) => engineOf(must(stepRun(place), 'a step'));
 
-function yourTurn(place: PathPlace) {
+function yourTurn(place: PathStepRef) {
   const { on, switches = [] } = must(stepAt(place)?.stops.at(-1), 'a stop');
   const engine = engineFor(place);
   engine.advance(must('at' in on ? on.at : null, 'a moment'), Infinity, true);
@@ -31,7 +31,7 @@ test('a clock that stands still keeps its place', async () => {
   for (const seconds of [0.45, 1.5, 2.99, 3.29]) {
     engine.advance(seconds * US_PER_S, Infinity, true);
     const picture = await clocksOf(engine);
-    places.add(scaleOf(picture, 0, 1_000, 50)(must(picture.clocks[1], 'store 2').ts));
+    places.add(timestampScaleOf(picture, 0, 1_000, 50)(must(picture.clocks[1], 'store 2').ts));
   }
   expect(places.size).toBe(1);
 });
@@ -58,7 +58,7 @@ test.each([
   expect(picture.versions.some(({ ts }) => ts > last.ts)).toBe(isBack);
   // Nobody but the reader writes.
   expect(picture.clocks.map(({ tag }) => tag?.ts)).toEqual([last.ts, last.ts, last.ts]);
-  const x = scaleOf(picture, 0, 160, 35);
+  const x = timestampScaleOf(picture, 0, 160, 35);
   for (const { ts } of picture.versions.slice(0, -1))
     expect(Math.abs(x(ts) - x(last.ts))).toBeGreaterThanOrEqual(35);
 });
@@ -67,7 +67,7 @@ test('each capture stands above the accounts that it copies', async () => {
   const engine = engineFor({ design: 'undo', step: 1 });
   engine.advance(2 * US_PER_S, Infinity, true);
   const picture = await pictureAt(engine);
-  expect(picture.is === 'accounts' && sourceOf(engine.frame(), picture.accounts).spans).toEqual([
+  expect(picture.is === 'accounts' && accountSourcesOf(engine.frame(), picture.accounts).spans).toEqual([
     { process: 'capture-a', first: 5, count: 5 },
     { process: 'capture-b', first: 0, count: 5 },
   ]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { bare, changed, played } from '../../src/engine/outcome/testing.ts';
-import { lighter, storyOf } from '../../src/engine/testing.ts';
+import { storyWithoutCommands, changedScenario, playToEnd } from '../../src/engine/outcome/testing.ts';
+import { withLighterLoad, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { measured } from '../measured.ts';
@@ -9,7 +9,7 @@ import { recordsOf, recountWorstLagUs } from './recount.ts';
 /** No figure measures the start of a run by accident. */
 
 const lightBank = (script: readonly string[], ...set: string[]) =>
-  changed(bare('sql-sink', 5), script, ['workload.threads=1', ...set]);
+  changedScenario(storyWithoutCommands('sql-sink', 5), script, ['workload.threads=1', ...set]);
 const worstLagMs = (scenario: ScenarioDoc) => measured(scenario).summary.figures.worstLagMs ?? NaN;
 
 function tracedMs(scenario: ScenarioDoc, fromS: number): number {
@@ -23,7 +23,7 @@ describe('the worst lag', () => {
     ['dr-undo', 1.9, []],
     ['sql-sink', 1.5, ['0s fault id=f fault=slow-disk process=store-3 addUs=1ms']],
   ])('of %s leaves out the usual start', (id, startedS, script) => {
-    const scenario = changed(lighter(bare(id, 4), 4), script);
+    const scenario = changedScenario(withLighterLoad(storyWithoutCommands(id, 4), 4), script);
     expect(worstLagMs(scenario)).toBeCloseTo(tracedMs(scenario, startedS), -1);
   });
 
@@ -42,14 +42,18 @@ describe('the worst lag', () => {
 
   test('has the wait until a whole period has followed it', () => {
     // Files are flushed at 3.6 s and 5.6 s.
-    const filesFor = (seconds: number) => lighter(bare('storage-sink', seconds), 10);
+    const filesFor = (seconds: number) => withLighterLoad(storyWithoutCommands('storage-sink', seconds), 10);
     expect(worstLagMs(filesFor(4))).toBeGreaterThan(3_500);
     expect(worstLagMs(filesFor(6))).toBeLessThan(2_600);
   });
 });
 
 test('throughput under a throttle leaves out the load of YCSB, in the figures and in the report', () => {
-  const scenario = changed(storyOf('ycsb-a'), [], ['workload.targetOpsPerS=100', 'cluster.changefeeds=[]']);
+  const scenario = changedScenario(
+    storyOf('ycsb-a'),
+    [],
+    ['workload.targetOpsPerS=100', 'cluster.changefeeds=[]'],
+  );
   expect(measured(scenario).summary.figures.opsPerS).toBeCloseTo(100, -1);
-  expect(played(scenario).report().throughput?.opsPerS).toBeCloseTo(100, -1);
+  expect(playToEnd(scenario).report().throughput?.opsPerS).toBeCloseTo(100, -1);
 });

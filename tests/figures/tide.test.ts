@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { rangeContains } from '../../src/model/region.ts';
 import type { KeyRange } from '../../src/model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamRegions } from '../../src/ui/base/lookup.ts';
-import { surfaceOf } from '../../src/ui/stage/surfaces.ts';
+import { columnResolvedTs } from '../../src/ui/stage/surfaces.ts';
 
-const tideOf = (frame: Frame) => upstreamRegions(frame.regions).map(({ id }) => surfaceOf(frame, [id]));
+const tideOf = (frame: Frame) =>
+  upstreamRegions(frame.regions).map(({ id }) => columnResolvedTs(frame, [id]));
 
 test.each([
   ['a paused capture', ['2s pause process=capture-a']],
@@ -16,7 +17,7 @@ test.each([
   ['a split without a subscriber', ['2s kill process=capture-a', '2.8s splitRegion region=1 key=c']],
   ['a merge of a stuck Region', ['2s kill process=capture-a', '3s mergeRegion region=1 target=2']],
 ])('after %s, playing and seeking show the resolved ts that the trace has', (_, clicks) => {
-  const engine = engineOf(changed(storyOf('a-store-dies', { commands: [] }), clicks));
+  const engine = engineOf(changedScenario(storyOf('a-store-dies', { commands: [] }), clicks));
   const first = upstreamRegions(engine.frame().regions);
   // The recount goes by keys, so it needs no rule for a split or a merge.
   const ranges = new Map<string, KeyRange>(

@@ -2,14 +2,14 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { sheetOf } from '../../src/ui/base/sheet.ts';
+import { drawingAreaOf } from '../../src/ui/base/sheet.ts';
 import { notesOf } from '../../src/ui/causes/notes.ts';
 import { promiseReceipt } from '../../src/ui/causes/receipt-promises.ts';
-import { effectWords } from '../../src/ui/narration/effect.ts';
-import { resultOf } from '../../src/ui/narration/result.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { effectText } from '../../src/ui/narration/effect.ts';
+import { storyResultText } from '../../src/ui/narration/result.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { CopiesPicture } from '../../src/ui/pictures/copies-picture.tsx';
 import { RelayPicture } from '../../src/ui/pictures/relay-picture.tsx';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
@@ -18,8 +18,9 @@ import { measured } from './moment.ts';
 
 /** What the page does not know stays blank. */
 
-const sheet = sheetOf({ w: 900, h: 400 }, true);
-const scripted = (story: string, ...lines: string[]) => changed({ ...storyOf(story), commands: [] }, lines);
+const sheet = drawingAreaOf({ w: 900, h: 400 }, true);
+const scripted = (story: string, ...lines: string[]) =>
+  changedScenario({ ...storyOf(story), commands: [] }, lines);
 
 test('keys that were not compared are not counted', async () => {
   const run = measured(storyOf('rawkv-case-1'), 0, 2e6);
@@ -28,7 +29,7 @@ test('keys that were not compared are not counted', async () => {
   expect(renderToStaticMarkup(createElement(CopiesPicture, { picture, sheet }))).not.toMatch(/\d keys/);
   const engine = engineOf(run.scenario, true);
   engine.advance(2e6);
-  const result = await resultOf(run, null, (filter) => Promise.resolve(engine.trace(filter)));
+  const result = await storyResultText(run, null, (filter) => Promise.resolve(engine.trace(filter)));
   expect(result).toMatch(/keys hold v.\+.1/);
   expect(result).not.toContain('same value');
 });
@@ -58,11 +59,11 @@ test('a changefeed that was removed has not caught up', () => {
   engine.advance(4e6);
   engine.act({ do: 'removeChangefeed', changefeed: 'cf-1' });
   engine.advance(8e6);
-  const experiment = must(toldOf(engine, story).experiment, 'an experiment');
+  const experiment = must(narrateRun(engine, story).experiment, 'an experiment');
   // Where another click keeps the experiment open, the lag of the other run grows into an effect.
   const effects = [{ figure: 'lag', subject: 'cf-1', a: 7_000, b: 3_000 }] as const;
   const circumstances = { tookUs: null, clientZone: null, isMine: true, design: null };
-  expect(effectWords({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
+  expect(effectText({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
   const receipt = promiseReceipt(['resolved-ts-progress.stands-still', 1, 1, 0], 4e6, engine.frame(), []);
   expect([receipt?.found.value, receipt?.waitUs]).toEqual(['–', undefined]);
 });

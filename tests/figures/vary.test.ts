@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { orThrow } from '../../src/model/arguments.ts';
-import { figuresBy } from '../../src/model/trade-off.ts';
+import { buildPointFigures } from '../../src/model/trade-off.ts';
 import { vary } from '../../src/package/commands.ts';
 import { splitWords } from '../../src/scenario/document/variant.ts';
 import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
@@ -39,7 +39,7 @@ test('a recovery that found no syncpoint has no figures', async () => {
   expect(none).toMatchObject({
     status: 'unjudged',
     why: expect.stringContaining('syncpoint'),
-    figures: figuresBy(() => null),
+    figures: buildPointFigures(() => null),
   });
 });
 

@@ -6,8 +6,8 @@ import type { Action } from '../../src/model/command.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { designOf } from '../../src/scenario/library/design-of.ts';
-import { tellAction } from '../../src/ui/messages/flow/action.ts';
-import { tellFlow } from '../../src/ui/messages/flow/columns.ts';
+import { describeLastAction } from '../../src/ui/messages/flow/action.ts';
+import { buildFlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
 import { ownWriteAt } from '../../src/ui/narration/write-steps.ts';
 import { engineOf } from '../figures/moment.ts';
@@ -38,7 +38,7 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   // Past its close it would only run further pairs, on which no step depends.
   while (!experiment.advance(now, 1_000) && experiment.view(now).closedAt === null);
   const moment = { frame: engine.frame(), now, marks: engine.marks(), design: designOf(scenario) };
-  const action = tellAction(episode, experiment.view(now), {
+  const action = describeLastAction(episode, experiment.view(now), {
     isDurable: true,
     ...moment,
     ownWrite: follower?.followed ?? null,
@@ -47,5 +47,5 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   const recorder = new Recorder(engine.copyAt(action.spec.from - 1));
   while (!recorder.advance(recordedUntil(action.spec), 10_000));
   const flow = flowOf(action.spec, recorder.recording);
-  return { action, flow, told: tellFlow(action, flow) };
+  return { action, flow, told: buildFlowDiagram(action, flow) };
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { Flow } from '../../src/model/flow.ts';
@@ -12,10 +12,10 @@ import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
 import { upstreamRegions } from '../../src/ui/base/lookup.ts';
 import { isWorthDrawing } from '../../src/ui/messages/flow/action.ts';
-import type { ToldFlow } from '../../src/ui/messages/flow/columns.ts';
+import type { FlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
 import { mermaidOf } from '../../src/ui/messages/flow/mermaid.ts';
-import { verbsOf } from '../../src/ui/narration/verbs.ts';
+import { defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { acted, flowAt } from './acted.ts';
 
@@ -32,7 +32,10 @@ function regionOf(frame: Frame, rng: Rng) {
 const verb =
   (id: string): Choose =>
   (frame, rng) =>
-    must(verbsOf(frame, regionOf(frame, rng), null, undefined).find((each) => each.id === id)?.action, id);
+    must(
+      defaultVerbs(frame, regionOf(frame, rng), null, undefined).find((each) => each.id === id)?.action,
+      id,
+    );
 const capture =
   (isOwner: boolean): Choose =>
   ({ captures }) => ({
@@ -119,7 +122,7 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
 /** Every second seed stamps by HLC. */
 function storyFor(seed: number, id = 'a-store-dies') {
   const story = storyOf(id, { commands: [], seed });
-  return seed % 2 === 0 ? changed(story, [], ['config.causalTs.generation=hlc']) : story;
+  return seed % 2 === 0 ? changedScenario(story, [], ['config.causalTs.generation=hlc']) : story;
 }
 
 /** The space-time diagram lists what a replay delivers, and knows nothing of the rule. */
@@ -137,7 +140,7 @@ function expectInTrace(engine: EngineCore, { arrows }: Flow): void {
 }
 
 /** No arrow stands left of a step before it, or of a message that its sender had received. */
-function expectOrdered({ columns }: ToldFlow): void {
+function expectOrdered({ columns }: FlowDiagram): void {
   for (const [i, column] of columns.entries())
     for (const { from, message } of column.is === 'arrows' ? column.arrows : []) {
       const causes = columns.slice(i + 1).filter((later) => {
@@ -160,7 +163,7 @@ function expectVotes({ arrows }: Flow): void {
   }
 }
 
-function expectLegible(told: ToldFlow): void {
+function expectLegible(told: FlowDiagram): void {
   for (const w of [390, 1440]) {
     const layout = layoutFlow(told, { w, h: 185 }, () => '');
     const { arrows, bars, marks, shades } = layout.drawing;

@@ -3,12 +3,12 @@ import { must } from '../../src/base/assert.ts';
 import { cli } from '../../src/cli/testing.ts';
 import type { HuntReport } from '../../src/cli/hunt/report.ts';
 import { runTrial, shrink } from '../../src/engine/index.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
 import { futureScenario } from '../../src/hunt/index.ts';
 import type { Report } from '../../src/model/report.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../src/scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { scenarioOf } from '../../src/scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../src/scenario/workloads/mixed.ts';
@@ -29,7 +29,7 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
   } as const;
   return {
     ...scenarioOf({
-      ...{ id: 'small', title: '', shows: '', config: WATCHABLE_CONFIG, untilUs: 4 * S },
+      ...{ id: 'small', title: '', shows: '', config: FAST_TIMERS_CONFIG, untilUs: 4 * S },
       cluster: { splitKeys: ['m'], captures: [], recovery: null, changefeeds: [] },
     }),
     ...{ workload: [load], commands, ...changes },
@@ -60,7 +60,7 @@ describe('expectRecovery', () => {
   });
 
   test('holds after a replica has missed both its removal and the merge of its Region', () => {
-    const scenario = changed(small([], { config: DEFAULT_CONFIG, workload: [], untilUs: 70 * S }), [
+    const scenario = changedScenario(small([], { config: DEFAULT_CONFIG, workload: [], untilUs: 70 * S }), [
       '2s fault id=a fault=cut-link from=store-2 to=store-1',
       '2s fault id=b fault=cut-link from=store-2 to=store-3',
       '8s removePeer region=1 store=2',
@@ -102,7 +102,7 @@ describe('expectRecovery', () => {
   });
 
   test('waits for a replica that is still catching up', () => {
-    const raft = { ...WATCHABLE_CONFIG.raft, maxSizePerMsgBytes: 1, maxInflightMsgs: 1 };
+    const raft = { ...FAST_TIMERS_CONFIG.raft, maxSizePerMsgBytes: 1, maxInflightMsgs: 1 };
     const distances = [{ between: ['az-1', 'az-3'], roundTripUs: 400_000 }] as const;
     const load = {
       ...DEFAULT_MIXED,
@@ -114,7 +114,7 @@ describe('expectRecovery', () => {
     } as const;
     const scenario = small([DEMAND], {
       cluster: { ...small([]).cluster, leaderAz: 'az-1', distances },
-      config: { ...WATCHABLE_CONFIG, raft },
+      config: { ...FAST_TIMERS_CONFIG, raft },
       workload: [load],
       untilUs: 35 * S,
     });

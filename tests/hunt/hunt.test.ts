@@ -4,15 +4,15 @@ import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { doHuntJob } from '../../src/engine/index.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
-import { basesFor } from '../../src/hunt/bases.ts';
+import { trialSourcesFor } from '../../src/hunt/bases.ts';
 import { drawRace } from '../../src/hunt/draw/race.ts';
 import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from '../../src/hunt/index.ts';
 import { DEFAULT_PLAN, futureScenario, hunt } from '../../src/hunt/index.ts';
 import type { PlannedTrial } from '../../src/hunt/trials.ts';
-import { Trials } from '../../src/hunt/trials.ts';
+import { TrialPlanner } from '../../src/hunt/trials.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { english } from '../../src/model/words/index.ts';
-import { put } from '../../src/model/words/statement.ts';
+import { formatStatement } from '../../src/model/words/statement.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { RULES, withRule } from '../../src/scenario/rules/index.ts';
@@ -66,7 +66,7 @@ describe('a hunt for a rule', () => {
     const linked = opened.value.doc;
     const replay = engineAt(linked, linked.untilUs);
     expect(replay.violations[0]).toMatchObject({ check: finding.check, at: finding.at, says: finding.says });
-    expect(put(must(finding.says, 'a statement'), english)).toBe(finding.words);
+    expect(formatStatement(must(finding.says, 'a statement'), english)).toBe(finding.words);
     expect(replay.differsFrom(print)).toBeNull();
     const control = { ...linked, rules: withRule(linked.rules, RULE, true) };
     expect(engineAt(control, control.untilUs).violations).toEqual([]);
@@ -98,18 +98,18 @@ describe('a hunt for a rule', () => {
 
   test('never starts from the rule’s own story, or from a copy of its script', () => {
     for (const rule of RULES) {
-      const ids = basesFor([rule]).flatMap((base) => ('scenario' in base ? base.scenario.id : []));
+      const ids = trialSourcesFor([rule]).flatMap((base) => ('scenario' in base ? base.scenario.id : []));
       expect(ids.length, rule.id).toBeGreaterThan(0);
       expect(ids, rule.id).not.toContain(rule.story);
     }
     // The script of hlc-transfer, with a split added.
     const transfer = RULES.filter(({ story }) => story === 'hlc-transfer');
-    const ids = basesFor(transfer).flatMap((base) => ('scenario' in base ? base.scenario.id : []));
+    const ids = trialSourcesFor(transfer).flatMap((base) => ('scenario' in base ? base.scenario.id : []));
     expect([ids.includes('hlc-split'), ids.includes('hlc-merge')]).toEqual([false, true]);
   });
 
   test('plans valid trials, among them some with small quotas and some with a long outage of PD', () => {
-    const trials = Trials.of({ ...DEFAULT_PLAN, off: ['R-SORT'] });
+    const trials = TrialPlanner.of({ ...DEFAULT_PLAN, off: ['R-SORT'] });
     if (!trials.ok) throw new Error(trials.error);
     const all = Array.from({ length: 400 }, (_, i) => trials.value.next(i));
     const scripts = all.filter(({ job }) => !job.nemesis);

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { randomSketch, regionText, storeText } from '../../src/dump/compose.ts';
-import type { Sketch } from '../../src/dump/compose.ts';
+import type { ClusterSketch } from '../../src/dump/compose.ts';
 import { simulationOf } from '../../src/dump/document/index.ts';
 import { planOf } from '../../src/dump/plan/index.ts';
 import { importedFrom } from '../../src/dump/testing.ts';
@@ -9,11 +9,11 @@ import { createEngine } from '../../src/engine/index.ts';
 import { sentencesOf } from '../../src/engine/outcome/testing.ts';
 import type { Action } from '../../src/model/command.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { longSpan } from '../../src/ui/strings/format.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import { formatLongDuration } from '../../src/ui/strings/format.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { curvesAt } from '../../src/ui/cluster/board/imported-curves.ts';
-import { storesAt } from '../../src/ui/cluster/board/imported-stores.ts';
+import { storeBarsAt } from '../../src/ui/cluster/board/imported-stores.ts';
 import { withRealIds } from '../../src/ui/subjects/imported.ts';
 
 /** The picture and the sentence of an imported cluster, held against the sketch that it was made of. */
@@ -21,7 +21,7 @@ import { withRealIds } from '../../src/ui/subjects/imported.ts';
 const S = 1_000_000;
 /** Each Region of the run stands for so many, as in a dump that was reduced. */
 const JOINED = 7;
-const SKETCH: Sketch = {
+const SKETCH: ClusterSketch = {
   stores: randomSketch(1, 1).stores,
   regions: randomSketch(12, 1).regions.map((region, i) =>
     i === 4 ? { ...region, voters: [14, 15, 17], leader: 14 } : region,
@@ -29,7 +29,7 @@ const SKETCH: Sketch = {
 };
 const heldBy = (store: number) => SKETCH.regions.filter(({ voters }) => voters.includes(store)).length;
 
-function documentOf(sketch: Sketch, change?: string): ScenarioDoc {
+function documentOf(sketch: ClusterSketch, change?: string): ScenarioDoc {
   const imported = importedFrom(storeText(sketch), regionText(sketch));
   const plan = change === undefined ? null : planOf(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
@@ -45,13 +45,13 @@ function watch(scenario: ScenarioDoc) {
     engine,
     census: counts,
     act: (action: Action) => expect(engine.act(action).ok).toBe(true),
-    sentence: () => toldOf(engine, scenario).plain,
-    bars: () => storesAt(scenario, engine.frame(), counts()).zones.flatMap(({ bars }) => bars),
+    sentence: () => narrateRun(engine, scenario).plain,
+    bars: () => storeBarsAt(scenario, engine.frame(), counts()).zones.flatMap(({ bars }) => bars),
     curves: () => curvesAt(scenario, counts(), engine.series(0, S, 200).census ?? [], engine.at, engine.at),
   };
 }
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test('stopped Regions are counted in the operator’s numbers, also in the past and after another future', () => {
   const plain = documentOf(SKETCH);
@@ -102,11 +102,11 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   expect(bars()[0]).toMatchObject({ is: 'gone', began: heldBy(11), replicas: 0 });
   expect(bars().reduce((sum, { replicas }) => sum + replicas, 0)).toBe(3 * SKETCH.regions.length);
   expect(curves().done.at(-1)?.value).toBe(moves);
-  const took = longSpan(must(engine.report().rehearsal, 'a rehearsal').realS * S);
+  const took = formatLongDuration(must(engine.report().rehearsal, 'a rehearsal').realS * S);
   expect(sentence()).toMatch(
     new RegExp(`^Done after ${took} on your clock: moved ${moves} replicas \\(.*iB\\), .* between zones\\.$`),
   );
-  await speak('zh');
+  await loadLanguage('zh');
   expect(sentence()).toMatch(`实际用时 ${took} 后完成：迁移了 ${moves} 个副本`);
 });
 
@@ -180,7 +180,7 @@ test('stores and Regions are named by their real ids, and new stores are counted
 });
 
 test('the operator’s clock has at most two units', () => {
-  expect([1.5, 59.7, 6_125, 86_390, 273_600].map((s) => longSpan(s * S))).toEqual([
+  expect([1.5, 59.7, 6_125, 86_390, 273_600].map((s) => formatLongDuration(s * S))).toEqual([
     '1.5 s',
     '1 min',
     '1 h 42 min',

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { answerText, regionText, rowKey, storeText } from '../../src/dump/compose.ts';
-import type { Sketch, StoreSketch } from '../../src/dump/compose.ts';
+import { pdCtlOutput, regionText, rowKey, storeText } from '../../src/dump/compose.ts';
+import type { ClusterSketch, StoreSketch } from '../../src/dump/compose.ts';
 import { simulationOf } from '../../src/dump/document/index.ts';
 import { sum } from '../../src/dump/lists.ts';
 import { planOf } from '../../src/dump/plan/index.ts';
 import { importedFrom } from '../../src/dump/testing.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { diskWith } from '../../src/model/placement/store-spec.ts';
+import { diskUsageOf } from '../../src/model/placement/store-spec.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 
@@ -16,7 +16,7 @@ import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 const GIB = 1_024;
 
 /** Three zones of three stores. Each Region is on stores 1, 4 and 7, which lead in turn. */
-function sketchOf(count: number, mib: number, own: Record<number, Partial<StoreSketch>> = {}): Sketch {
+function sketchOf(count: number, mib: number, own: Record<number, Partial<StoreSketch>> = {}): ClusterSketch {
   const voters = [1, 4, 7];
   return {
     stores: Array.from({ length: 9 }, (_, i) => {
@@ -33,14 +33,14 @@ function sketchOf(count: number, mib: number, own: Record<number, Partial<StoreS
 }
 
 const limitsText = (limits: Record<number, readonly [add: number, remove: number]>): string =>
-  answerText(
+  pdCtlOutput(
     'store limit',
     Object.fromEntries(
       Object.entries(limits).map(([id, [add, remove]]) => [id, { 'add-peer': add, 'remove-peer': remove }]),
     ),
   );
 
-function simulated(sketch: Sketch, change: string | null, ...texts: string[]) {
+function simulated(sketch: ClusterSketch, change: string | null, ...texts: string[]) {
   const imported = importedFrom(storeText(sketch), regionText(sketch), ...texts);
   const plan = change === null ? null : planOf(imported, change);
   if (plan?.ok === false) throw new Error(plan.error.join());
@@ -49,7 +49,7 @@ function simulated(sketch: Sketch, change: string | null, ...texts: string[]) {
   return made;
 }
 
-function rehearsed(sketch: Sketch, change: string, ...texts: string[]) {
+function rehearsed(sketch: ClusterSketch, change: string, ...texts: string[]) {
   const engine = engineOf(simulated(sketch, change, ...texts).scenario, false);
   for (let s = 1; !engine.ended && engine.frame().rehearsal?.state !== 'stalled'; s++)
     engine.advance(s * US_PER_S);
@@ -106,7 +106,7 @@ test('disks fill, and the rehearsal stalls', () => {
     location_labels: ['zone'],
     isolation_level: 'zone',
   };
-  const rules = answerText('config placement-rules show', [rule]);
+  const rules = pdCtlOutput('config placement-rules show', [rule]);
   const { state, heldBy, warnings } = rehearsed(sketchOf(12, GIB, { 2: tight, 3: tight }), 'remove 1', rules);
   // The fourth replica leaves less than a fifth free.
   expect([state, heldBy(1), heldBy(2), heldBy(3)]).toEqual(['stalled', 4, 4, 4]);
@@ -114,7 +114,7 @@ test('disks fill, and the rehearsal stalls', () => {
 });
 
 test('nothing moves while scheduling is halted', () => {
-  const config = answerText('config show', {
+  const config = pdCtlOutput('config show', {
     schedule: { 'halt-scheduling': 'true' },
     replication: { 'max-replicas': 3 },
   });
@@ -127,7 +127,7 @@ test('joined Regions keep the free space of each store and the time of its limit
   const sketch = sketchOf(count, 10, { 1: { state: 'Offline' }, 4: { status } });
   const { scenario } = simulated(sketch, null, limitsText({ 1: [15, 40] }));
   const { stores, regions = [] } = scenario.cluster;
-  const disk = diskWith(
+  const disk = diskUsageOf(
     must(stores[3]?.disk, 'a disk'),
     sum(regions, ({ mib }) => mib),
   );

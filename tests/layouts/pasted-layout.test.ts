@@ -4,11 +4,11 @@ import { randomSketch, regionText, storeText } from '../../src/dump/compose.ts';
 import { simulationOf } from '../../src/dump/document/index.ts';
 import { importedFrom } from '../../src/dump/testing.ts';
 import { playLayoutJob } from '../../src/engine/index.ts';
-import type { FailureRun, RestRun } from '../../src/model/layouts.ts';
+import type { FailureRun, HealthyRun } from '../../src/model/layouts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
 import { layoutOf } from '../../src/scenario/layouts/layout.ts';
-import { pairKey, withPlaces } from '../../src/scenario/layouts/places.ts';
+import { pairKey, withCityMap } from '../../src/scenario/layouts/places.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 
 const { stores, regions } = randomSketch(40, 1);
@@ -52,8 +52,8 @@ test('it is run against its failures, with the distances that are given', () => 
   const near = pasted();
   const zones = near.cluster.azs.map(({ id }) => id);
   const cityOf = new Map(zones.map((zone, i) => [zone, i === 2 ? 'b' : 'a']));
-  const far = withPlaces(near, { cityOf, roundTripsUs: new Map([[pairKey('a', 'b'), 40_000]]) });
-  const writeMs = (layout: ScenarioDoc) => (played(layout, `rest:${zones[2]}`) as RestRun).writeMs ?? NaN;
+  const far = withCityMap(near, { cityOf, roundTripsUs: new Map([[pairKey('a', 'b'), 40_000]]) });
+  const writeMs = (layout: ScenarioDoc) => (played(layout, `rest:${zones[2]}`) as HealthyRun).writeMs ?? NaN;
   expect(writeMs(far)).toBeGreaterThan(writeMs(near) + 35);
   expect(played(far, 'city:b') as FailureRun).toMatchObject({ violated: [], remedy: null, lostWrites: 0 });
   expect((played(far, `zone:${zones[0]}`) as FailureRun).remedy).not.toBeNull();

@@ -3,18 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { playLayoutJob } from '../../src/engine/index.ts';
 import { LAYOUT_LOADS } from '../../src/model/layouts.ts';
 import type { LayoutLoad } from '../../src/model/layouts.ts';
-import type { KnownRuns } from '../../src/scenario/layouts/cells.ts';
+import type { FinishedLayoutRuns } from '../../src/scenario/layouts/cells.ts';
 import { failuresOf } from '../../src/scenario/layouts/failures.ts';
-import { PRESET_IDS, presetLayout, USUAL_PRESETS } from '../../src/scenario/layouts/presets.ts';
+import { PRESET_IDS, presetLayout, DEFAULT_PRESETS } from '../../src/scenario/layouts/presets.ts';
 import type { PresetId } from '../../src/scenario/layouts/presets.ts';
-import { LAYOUT_SEEDS, runsOf } from '../../src/scenario/layouts/runs.ts';
-import type { Column } from '../../src/ui/layouts/columns.ts';
-import { cellsOf, sentenceOf } from '../../src/ui/layouts/sentence.ts';
-import { cellWords, shareOf } from '../../src/ui/layouts/words.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
+import { LAYOUT_SEEDS, layoutRunIds } from '../../src/scenario/layouts/runs.ts';
+import type { LayoutColumn } from '../../src/ui/layouts/columns.ts';
+import { cellsOf, comparisonSentence } from '../../src/ui/layouts/sentence.ts';
+import { cellText, stoppedRegionsText } from '../../src/ui/layouts/words.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { TEST_ALL } from '../matrix.ts';
 
-function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): Column {
+function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): LayoutColumn {
   const text = readFileSync(
     new URL(`../../src/ui/layouts/recorded/${preset}.${load}.json`, import.meta.url),
     'utf8',
@@ -24,7 +24,7 @@ function columnOf(preset: PresetId, load: LayoutLoad = 'txn'): Column {
     layout: presetLayout(preset),
     load,
     dropped: [],
-    known: JSON.parse(text) as KnownRuns,
+    known: JSON.parse(text) as FinishedLayoutRuns,
     problem: null,
   };
 }
@@ -35,7 +35,7 @@ const EVERY = TEST_ALL ? 5 : 15;
 describe.each(PRESET_IDS)('the recorded runs of %s; `npm run layouts:record` writes them anew', (preset) => {
   test.each(LAYOUT_LOADS)('are complete and true: %s @full', (load) => {
     const { layout, known } = columnOf(preset, load);
-    const runs = runsOf(layout);
+    const runs = layoutRunIds(layout);
     expect(Object.entries(known).map(([id, all]) => [id, all?.length])).toEqual(
       runs.map((id) => [id, LAYOUT_SEEDS.length]),
     );
@@ -50,10 +50,10 @@ describe.each(PRESET_IDS)('the recorded runs of %s; `npm run layouts:record` wri
 });
 
 describe('the page', () => {
-  const said = (...columns: Column[]) => plainOf(sentenceOf(columns));
+  const said = (...columns: LayoutColumn[]) => stripMarkup(comparisonSentence(columns));
 
   test('names the largest failure that tells layouts apart, and its price', () => {
-    expect(said(...USUAL_PRESETS.map((id) => columnOf(id)))).toMatch(
+    expect(said(...DEFAULT_PRESETS.map((id) => columnOf(id)))).toMatch(
       /^Only Three cities, 2-2-1 gets over a lost city without a person\. Every write pays for it: 3[3-5]\sms, not \d(\.\d)?\sms\.$/,
     );
     expect(said(columnOf('three-zones'), columnOf('standby'))).toMatch(
@@ -83,7 +83,7 @@ describe('the page', () => {
 
   test('does not call writes as fast as before where a few Regions are slow, or the application has moved', () => {
     const noteOf = (preset: PresetId, id: string) =>
-      cellsOf(columnOf(preset)).flatMap((cell) => (cell.failure.id === id ? cellWords(cell).note : []));
+      cellsOf(columnOf(preset)).flatMap((cell) => (cell.failure.id === id ? cellText(cell).note : []));
     expect(noteOf('three-zones', 'slow:a1/a2')).toEqual(['some Regions take']);
     expect(noteOf('three-cities', 'city:a')).toEqual(['then a write takes']);
   });
@@ -96,7 +96,7 @@ describe('the page', () => {
     ['cut:a2/a3', '', 'good'],
   ])('says how much of three zones stops with %s', (id, share, tone) => {
     const cells = cellsOf(columnOf('three-zones')).filter(({ failure }) => failure.id === id);
-    expect(cells.map((cell) => [shareOf(cell), cellWords(cell).tone])).toEqual([[share, tone]]);
+    expect(cells.map((cell) => [stoppedRegionsText(cell), cellText(cell).tone])).toEqual([[share, tone]]);
   });
 
   test('never gives a stop without an end as a number', () => {
@@ -104,7 +104,7 @@ describe('the page', () => {
     const stopped = cells.filter(({ remedy }) => remedy !== null);
     expect(cells).toHaveLength(2 * PRESET_IDS.map(presetLayout).flatMap(failuresOf).length);
     expect(stopped.length).toBeGreaterThan(10);
-    expect(stopped.map(cellWords).filter(({ head, tone }) => /\d/.test(head) || tone === 'good')).toEqual([]);
+    expect(stopped.map(cellText).filter(({ head, tone }) => /\d/.test(head) || tone === 'good')).toEqual([]);
     expect(stopped.filter(({ remedy }) => remedy === 'investigate')).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { orThrow } from '../../src/model/arguments.ts';
 import { parseTimed } from '../../src/scenario/actions/parse-action.ts';
 import type { Beat } from '../../src/scenario/document/document.ts';
 import { anchorsAt } from '../../src/ui/state/authoring.ts';
-import { INITIAL } from '../../src/ui/state/store.ts';
+import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 
 const S = 1_000_000;
 const AFTER_US = 2 * S;
@@ -30,7 +30,7 @@ test.each([
   const engine = played(line, S, []);
   const { doc: scenario, at: cursor } = engine;
   const state = {
-    ...INITIAL,
+    ...INITIAL_UI_STATE,
     scenario,
     commands: scenario.commands,
     frame: engine.frame(),

@@ -3,10 +3,16 @@ import { must } from '../../src/base/assert.ts';
 import { CHECKS } from '../../src/checks/index.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { wordedInspection } from '../../src/model/words/worded-inspection.ts';
+import { formatInspection } from '../../src/model/words/worded-inspection.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
-import { speak, tellCheck, tellEvent, tellRule, tellStory } from '../../src/ui/strings/index.ts';
+import {
+  loadLanguage,
+  translateCheck,
+  eventLogText,
+  translateRule,
+  translateStory,
+} from '../../src/ui/strings/index.ts';
 import { fidelity } from '../../src/ui/strings/zh/page/fidelity.ts';
 import { engineZh } from '../../src/ui/strings/zh/index.ts';
 
@@ -14,17 +20,19 @@ const CHINESE = /[\u4e00-\u9fff]/u;
 /** Three English words in a row: terms of the field have two at most. */
 const SENTENCE = /[a-z]{2,} [a-z]{2,} [a-z]{2,}/;
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 describe('Chinese', () => {
   it('has every rule', async () => {
-    await speak('zh');
-    expect(RULES.filter((rule) => !CHINESE.test(tellRule(rule))).map(({ id }) => id)).toEqual([]);
+    await loadLanguage('zh');
+    expect(RULES.filter((rule) => !CHINESE.test(translateRule(rule))).map(({ id }) => id)).toEqual([]);
   });
 
   it('has every check', async () => {
-    await speak('zh');
-    expect(CHECKS.filter(({ id, title }) => tellCheck(id, title) === title).map(({ id }) => id)).toEqual([]);
+    await loadLanguage('zh');
+    expect(CHECKS.filter(({ id, title }) => translateCheck(id, title) === title).map(({ id }) => id)).toEqual(
+      [],
+    );
   });
 
   it('has every fidelity note', () => {
@@ -33,12 +41,12 @@ describe('Chinese', () => {
   });
 
   it('translates the texts of a story by its id, and leaves an edited one alone', async () => {
-    await speak('zh');
+    await loadLanguage('zh');
     const { id, title, shows, beats } = storyOf('first-light');
     for (const text of [title, shows, ...beats.map(({ caption }) => caption)])
-      expect(tellStory(id, text)).toMatch(CHINESE);
-    expect(tellStory(id, 'My own caption.')).toBe('My own caption.');
-    expect(tellStory('mine', title)).toBe(title);
+      expect(translateStory(id, text)).toMatch(CHINESE);
+    expect(translateStory(id, 'My own caption.')).toBe('My own caption.');
+    expect(translateStory('mine', title)).toBe(title);
   });
 
   it.each([
@@ -52,7 +60,7 @@ describe('Chinese', () => {
       const details = engine.details(ref);
       if (details === null) return;
       // A title is a name, as the map shows it.
-      const { subtitle, facts } = wordedInspection(details, engineZh);
+      const { subtitle, facts } = formatInspection(details, engineZh);
       for (const text of [subtitle, ...facts.flatMap(({ group, name, value }) => [group, name, value])])
         texts.add(text);
     };
@@ -89,7 +97,7 @@ describe('Chinese', () => {
   it.each(['rawkv-case-3-2-merge', 'owner-switch', 'h10-failed-flush', 'txn-bank'])(
     'leaves no English sentence in the log of %s',
     async (id) => {
-      await speak('zh');
+      await loadLanguage('zh');
       const scenario = must(libraryDoc(id), id);
       const built = createEngine(scenario, { history: false });
       if (!built.ok) throw new Error(built.error);
@@ -98,7 +106,7 @@ describe('Chinese', () => {
       const english = new Map<string, string>();
       engine.onRecord = ({ event }) => {
         all++;
-        const line = tellEvent(event);
+        const line = eventLogText(event);
         if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
       };
       engine.advance(Math.min(scenario.untilUs, 5_000_000));

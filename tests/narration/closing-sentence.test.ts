@@ -3,15 +3,15 @@ import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
 import { encodeRawKey } from '../../src/model/key.ts';
-import { PAIRS } from '../../src/model/outcome.ts';
+import { PAIRS_TO_CONFIRM } from '../../src/model/outcome.ts';
 import { rangeContains } from '../../src/model/region.ts';
 import type { KeyRange } from '../../src/model/region.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { physicalMs } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, VERBS, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, VERBS, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { partOf } from '../matrix.ts';
 
 /**
@@ -171,7 +171,9 @@ function recount(
     [
       `(?:Region \\d’s writes|Writes to those keys) now take ${TIME} (longer|less)(?:: the client is in zone 1)?\\.`,
       ([, by, way]) => {
-        const pairs = Array.from({ length: PAIRS }, (_, salt) => (salt === 0 ? runs : pairOf(salt)));
+        const pairs = Array.from({ length: PAIRS_TO_CONFIRM }, (_, salt) =>
+          salt === 0 ? runs : pairOf(salt),
+        );
         const shifts = pairs.flatMap((pair) => {
           const others = writesIn(pair.b, from, to);
           return writesIn(pair.a, from, to)
@@ -211,7 +213,7 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
         engine.seek(at);
         const frame = engine.frame();
         const region = chosenRegion(frame, null, null);
-        action = verbsOf(frame, region, null, undefined).find((verb) => verb.id === id)?.action ?? null;
+        action = defaultVerbs(frame, region, null, undefined).find((verb) => verb.id === id)?.action ?? null;
         const named = [region?.id, action?.do === 'mergeRegion' ? action.target : null];
         ranges = frame.regions.filter((each) => named.includes(each.id));
       }
@@ -220,7 +222,7 @@ describe.each(VERBS)('the closing sentence of %s', (id) => {
       const commands = [...script, { at: from, ...action }];
       engine.rewrite(commands);
       engine.seek(from + 8_100_000);
-      const { plain, opening, experiment } = toldOf(engine, STORY);
+      const { plain, opening, experiment } = narrateRun(engine, STORY);
       const to = must(experiment?.closedAt, 'a close');
       const pairOf = (salt: number) => {
         const before = salt === 0 ? script : [...script, { at: from, do: 'reroll', salt } as const];

@@ -1,31 +1,31 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Engine } from '../../src/engine/api.ts';
 import type { Action } from '../../src/model/command.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { otherReplication } from '../../src/scenario/document/baselines.ts';
+import { withOtherReplicationMode } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import type { DesignId } from '../../src/scenario/library/designs.ts';
 import { designResult } from '../../src/ui/narration/design-result.ts';
-import { columnsOf, rowsOf } from '../../src/ui/narration/design-table.ts';
+import { designColumns, designTableRows } from '../../src/ui/narration/design-table.ts';
 import { verbsFor } from '../../src/ui/narration/design-verbs/table.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, nameOfVerb, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, nameOfVerb, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
-import type { Compared } from '../../src/ui/subjects/sides.ts';
+import type { DesignComparison } from '../../src/ui/subjects/sides.ts';
 import { withLightLoad } from '../light.ts';
 import { measured } from '../measured.ts';
 
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
 
-const ends = new Map<DesignId, Compared>();
+const ends = new Map<DesignId, DesignComparison>();
 
-function atEnd(design: DesignId): Compared {
+function atEnd(design: DesignId): DesignComparison {
   const known = ends.get(design);
   if (known !== undefined) return known;
   const story = openerOf(design);
@@ -70,7 +70,7 @@ test('TiCDC’s baseline has no stopped process and no fault, but the added capt
     'kill process=store-2',
     'killAz az=az-3',
   ];
-  const story = changed(
+  const story = changedScenario(
     storyOf('capture-joins', { commands: [] }),
     actions.map((each) => `0.5s ${each}`),
   );
@@ -99,7 +99,7 @@ test('a script that tries undo and then the redo log is compared with no second 
 test('the table calls data lost only once undo has begun', () => {
   const lostAt = (seconds: number) => {
     const own = measured(openerOf('undo'), seconds * US_PER_S);
-    return rowsOf('undo', columnsOf({ design: 'undo', own, baseline: null }))[0];
+    return designTableRows('undo', designColumns({ design: 'undo', own, baseline: null }))[0];
   };
   expect([lostAt(7), lostAt(9)]).toEqual([
     { id: 'atRiskMs', name: 'Would lose (RPO)', cells: ['1.9 s'] },
@@ -108,7 +108,7 @@ test('the table calls data lost only once undo has begun', () => {
 });
 
 test('the table of views leads with partial checkpoints', () => {
-  expect(columnsOf(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual(['view', 'global']);
+  expect(designColumns(atEnd('partial-checkpoints')).map(({ id }) => id)).toEqual(['view', 'global']);
 });
 
 test('the ending of follower replication agrees with the bytes that the network counted @full', () => {
@@ -123,7 +123,7 @@ test('the ending of follower replication agrees with the bytes that the network 
 function verbsAt(engine: Engine): readonly Verb[] {
   const [scenario, frame] = [engine.doc, engine.frame()];
   const region = chosenRegion(frame, null, null);
-  const usual = verbsOf(frame, region, null, undefined);
+  const usual = defaultVerbs(frame, region, null, undefined);
   return verbsFor(designOf(scenario), { scenario, frame, selection: null, region, usual });
 }
 
@@ -187,7 +187,7 @@ test.each<[DesignId, VerbId, RegExp]>([
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, id)).toBe(true);
   engine.advance(engine.at + 9 * US_PER_S);
-  expect(toldOf(engine, story).plain).toMatch(words);
+  expect(narrateRun(engine, story).plain).toMatch(words);
 });
 
 test('the restarts after a failed view are told at once', () => {
@@ -195,7 +195,7 @@ test('the restarts after a failed view are told at once', () => {
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'fail-view')).toBe(true);
   engine.advance(engine.at + 0.3 * US_PER_S);
-  expect(toldOf(engine, story).plain).toMatch(/restarted four views; partial checkpoints restarted one/);
+  expect(narrateRun(engine, story).plain).toMatch(/restarted four views; partial checkpoints restarted one/);
 });
 
 test('traffic that rose by a tenth is not said to have stayed', () => {
@@ -205,7 +205,9 @@ test('traffic that rose by a tenth is not said to have stayed', () => {
     expect(press(engine, id)).toBe(true);
     engine.advance(engine.at + 2 * US_PER_S);
   }
-  expect(toldOf(engine, story).plain).toMatch(/changed little: (2\.9|3\.\d)\skB a write, against 2\.7\skB/);
+  expect(narrateRun(engine, story).plain).toMatch(
+    /changed little: (2\.9|3\.\d)\skB a write, against 2\.7\skB/,
+  );
 });
 
 test('the lease of a killed owner runs out before the next owner is elected', () => {
@@ -213,7 +215,7 @@ test('the lease of a killed owner runs out before the next owner is elected', ()
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'kill-owner')).toBe(true);
   engine.advance(engine.at + 9 * US_PER_S);
-  const steps = toldOf(engine, story).steps.map(({ words }) => words);
+  const steps = narrateRun(engine, story).steps.map(({ words }) => words);
   expect(steps.join(', ')).toMatch(/its lease runs out, capture . is the owner/);
 });
 
@@ -225,7 +227,7 @@ test('the restarts of views on a dead node are no steps of a query', () => {
     // Both clicks fall into one episode, so the run without them has no restart.
     engine.advance(engine.at + (id === 'query' ? 3 : 0) * US_PER_S);
   }
-  expect(toldOf(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
+  expect(narrateRun(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
 });
 
 test('the views of a dead node are set apart, so that the others tell the designs apart', () => {
@@ -242,11 +244,11 @@ test('steps and sentences name a compute node as its button does', () => {
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'kill-node')).toBe(true);
   engine.advance(engine.at + US_PER_S);
-  expect(toldOf(engine, story).steps[0]?.words).toBe('node 2 dies');
+  expect(narrateRun(engine, story).steps[0]?.words).toBe('node 2 dies');
   engine.advance(engine.at + 6 * US_PER_S);
   expect(press(engine, 'query')).toBe(true);
   engine.advance(engine.at + US_PER_S);
-  expect(toldOf(engine, story).plain).toMatch(/node 2 of “global” is down/);
+  expect(narrateRun(engine, story).plain).toMatch(/node 2 of “global” is down/);
 });
 
 /** What a button says a while after some actions. */
@@ -264,7 +266,7 @@ test('a verb calls no store an agent that is none', () => {
   const story = withLightLoad(openerOf('follower-replication'), 10);
   expect(buttonAfter(story, 'kill-agent')).toBe('Kill agent: store 2');
   expect(buttonAfter(story, 'kill-agent', { do: 'kill', process: 'store-1' })).toBe('Restart store: 1');
-  expect(buttonAfter(otherReplication(story), 'kill-agent')).toBe('Kill agent: no agent');
+  expect(buttonAfter(withOtherReplicationMode(story), 'kill-agent')).toBe('Kill agent: no agent');
 });
 
 test.each<[string, Action[]]>([
@@ -282,7 +284,7 @@ test('with the only capture dead, no step waits for captures to follow a split',
     expect(press(engine, id)).toBe(true);
     engine.advance(engine.at + 1.5 * US_PER_S);
   }
-  expect(toldOf(engine, story).steps.at(-1)?.words).toBe('it takes writes');
+  expect(narrateRun(engine, story).steps.at(-1)?.words).toBe('it takes writes');
 });
 
 test('the goal for overhead is not called met while writes hang', () => {

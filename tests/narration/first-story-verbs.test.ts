@@ -9,7 +9,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { aStoreDies } from '../../src/scenario/library/a-store-dies.ts';
 import { THIS_SCREEN } from '../../src/scenario/library/lessons/this-screen.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const STORY: ScenarioDoc = { ...aStoreDies, commands: [] };
 const { config } = STORY;
@@ -73,7 +73,7 @@ test.each([
           acknowledgedPuts(engine).find(({ key }) => key.includes('-test')),
           'a test write',
         );
-        const { plain, experiment } = toldOf(engine, story, 0);
+        const { plain, experiment } = narrateRun(engine, story, 0);
         const told = /A test write.* ([\d.]+) ms, not the usual ([\d.]+)\.$/.exec(plain);
         if (told === null) continue;
         spikes[verb]++;
@@ -95,7 +95,7 @@ test('after Explain and a split, a merge of the small Region has a cost, and kee
   engine.advance(12 * S);
   press(engine, { do: 'mergeRegion', region: 7 });
   engine.advance(14 * S);
-  const { plain, experiment } = toldOf(engine, THIS_SCREEN.run);
+  const { plain, experiment } = narrateRun(engine, THIS_SCREEN.run);
   expect(plain).toMatch(/^You merged Region 7 into 4\. A test write, sent just then, had to try again/);
   expect(experiment?.pair.testWrites).toHaveLength(1);
   expect(withTimers(engine.doc, 'real').commands.at(-1)?.at).toBe(lastAt(engine) + 108 * S);
@@ -105,7 +105,7 @@ test('a test write goes to the new Region, leaves the split its steps, and is in
   const engine = engineAt(STORY, 2.5 * S);
   press(engine, SPLIT);
   engine.advance(2.6 * S);
-  const { followed, steps, experiment } = toldOf(engine, STORY, 0);
+  const { followed, steps, experiment } = narrateRun(engine, STORY, 0);
   expect(followed?.region).toBe(7);
   expect(steps[0]?.words).toBe('proposed');
   expect(experiment?.without.writes.map(({ key }) => key)).toContain(followed?.write.key);
@@ -127,11 +127,11 @@ test('a read sent during a test write is told its own answer', () => {
   const engine = engineAt(STORY, 2 * S);
   press(engine, SPLIT);
   engine.advance(2.1 * S);
-  const { at } = must(toldOf(engine, STORY, 0).experiment?.pair.testWrites[0], 'a test write');
+  const { at } = must(narrateRun(engine, STORY, 0).experiment?.pair.testWrites[0], 'a test write');
   engine.seek(at - 1);
   press(engine, { do: 'get', key: 'm-test999' });
   engine.advance(2.1 * S);
-  expect(toldOf(engine, STORY, 0).plain).toMatch(/The answer: .*test-of-region-4/);
+  expect(narrateRun(engine, STORY, 0).plain).toMatch(/The answer: .*test-of-region-4/);
 });
 
 test('quick splits are told by the last one, and their test writes are not blamed on the load', () => {
@@ -140,7 +140,9 @@ test('quick splits are told by the last one, and their test writes are not blame
     press(engine, { ...SPLIT, region });
     engine.advance(engine.at + 50 * MS);
   }
-  expect(toldOf(engine, STORY, 0).plain).toMatch(/^You split Region 3, after other changes\. A test write/);
+  expect(narrateRun(engine, STORY, 0).plain).toMatch(
+    /^You split Region 3, after other changes\. A test write/,
+  );
   engine.advance(4.5 * S);
-  expect(toldOf(engine, STORY).experiment?.effects).toEqual([]);
+  expect(narrateRun(engine, STORY).experiment?.effects).toEqual([]);
 });

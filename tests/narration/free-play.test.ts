@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
-import { repairsLeft, waysOutOf } from '../../src/ui/narration/ways-out.ts';
+import { repairsLeft, repairsForCommand } from '../../src/ui/narration/ways-out.ts';
 import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
 
 function actionOf(frame: Frame, verb: VerbId) {
-  return verbsOf(frame, chosenRegion(frame, null, null), null, undefined).find(({ id }) => id === verb)
+  return defaultVerbs(frame, chosenRegion(frame, null, null), null, undefined).find(({ id }) => id === verb)
     ?.action;
 }
 
@@ -24,7 +24,7 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
   'a run that ends just after “%s” says so',
   (action) => {
     const story = { ...FIRST, untilUs: 3 * US_PER_S };
-    const { plain } = toldOf(engineAt(changed(story, [`2.9s ${action}`]), story.untilUs), story);
+    const { plain } = narrateRun(engineAt(changedScenario(story, [`2.9s ${action}`]), story.untilUs), story);
     expect(plain).toContain('ended too soon');
     expect(plain).not.toMatch(/no difference|no write noticed\./i);
   },
@@ -32,7 +32,7 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
 
 test('clicks that overlap are told together, and the continuation is none of them', () => {
   const clicks = ['3s continueRun', '3s kill process=capture-b', '4.6s splitRegion region=4'];
-  expect(toldOf(engineAt(changed(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
+  expect(narrateRun(engineAt(changedScenario(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
     /^You killed capture B and split Region 4 in two\. .*downstream cluster fell [34]\.\d s behind\. The cause: capture B was down\.$/,
   );
 });
@@ -42,8 +42,8 @@ test('a cost without a known cause follows every click, however many', () => {
   const slow = [1, 2].map(
     (store) => `3s fault id=f${store} fault=slow-disk process=store-${store} addUs=5000`,
   );
-  const { plain } = toldOf(
-    engineAt(changed(FIRST, ['3s continueRun', ...slow, ...splits]), 9 * US_PER_S),
+  const { plain } = narrateRun(
+    engineAt(changedScenario(FIRST, ['3s continueRun', ...slow, ...splits]), 9 * US_PER_S),
     FIRST,
   );
   expect(plain).toMatch(
@@ -77,7 +77,7 @@ test.each([
   ['pauseChangefeed changefeed=cf-1', 'resumeChangefeed changefeed=cf-1', 'Resume changefeed cf-1'],
   ['evictLeader store=2', 'evictLeader store=2 state=off', 'Let store 2 lead again'],
 ])('after “%s” and a click, a button replaces the script’s “%s”', (fault, repair, label) => {
-  const story = changed(FIRST, [`0.5s ${fault}`, `1.2s ${repair}`]);
+  const story = changedScenario(FIRST, [`0.5s ${fault}`, `1.2s ${repair}`]);
   const engine = engineAt(story, US_PER_S);
   const left = () => repairsLeft(engine.frame(), engine.doc.commands, story);
   expect(left()).toEqual([]);
@@ -102,18 +102,18 @@ test('a view that the script has slowed in two clusters gets one button', () => 
 });
 
 test('a repair that the script makes just after a click is told', () => {
-  const story = changed(FIRST, ['0.5s kill process=store-3', '1.2s restart process=store-3']);
-  const engine = engineAt(changed(story, ['1s kill process=store-1']), 1.5 * US_PER_S);
-  expect(toldOf(engine, story).plain).toMatch(/^Store 3 is back/);
+  const story = changedScenario(FIRST, ['0.5s kill process=store-3', '1.2s restart process=store-3']);
+  const engine = engineAt(changedScenario(story, ['1s kill process=store-1']), 1.5 * US_PER_S);
+  expect(narrateRun(engine, story).plain).toMatch(/^Store 3 is back/);
 });
 
 test.each(['Restart store 3', 'Cancel the operator'])('“%s” ends the wait of a merge', (words) => {
   const engine = engineAt(
-    changed(FIRST, ['2s kill process=store-3', '5s splitRegion region=4', '6s mergeRegion region=4']),
+    changedScenario(FIRST, ['2s kill process=store-3', '5s splitRegion region=4', '6s mergeRegion region=4']),
     7 * US_PER_S,
   );
   const waiting = () => engine.frame().outcome.notCarriedOut.find(({ state }) => state === 'waiting');
-  const ways = waysOutOf(must(waiting(), 'a merge that waits'), engine.doc.commands, engine.frame());
+  const ways = repairsForCommand(must(waiting(), 'a merge that waits'), engine.doc.commands, engine.frame());
   expect(
     engine.act(
       must(
@@ -144,20 +144,23 @@ test.each([
     ).ok;
   expect(take('Slow down')).toBe(true);
   engine.advance(7 * US_PER_S);
-  const { with: own, without } = must(toldOf(engine, story).experiment, 'an experiment').pair;
+  const { with: own, without } = must(narrateRun(engine, story).experiment, 'an experiment').pair;
   expect(own.lags[0]?.worstUs).toBeGreaterThan((without.lags[0]?.worstUs ?? Infinity) + 400_000);
   expect([take('Speed up'), engine.frame().faults]).toEqual([true, []]);
 });
 
 test('a killed client is named once', () => {
-  const { plain } = toldOf(engineAt(changed(FIRST, ['2s kill process=client-1']), 4 * US_PER_S), FIRST);
+  const { plain } = narrateRun(
+    engineAt(changedScenario(FIRST, ['2s kill process=client-1']), 4 * US_PER_S),
+    FIRST,
+  );
   expect(plain).toBe('You killed client-1. No writes are being sent.');
 });
 
 test('views that have caught up again are told with their worst age', () => {
   const story = storyOf('ckpt-slow-view', { commands: [] });
   const clicks = ['3s continueRun', '3s pause process=mv-s3', '5s resume process=mv-s3'];
-  const { plain } = toldOf(engineAt(changed(story, clicks), 13 * US_PER_S), story);
+  const { plain } = narrateRun(engineAt(changedScenario(story, clicks), 13 * US_PER_S), story);
   expect(plain).toMatch(/views fell behind: \w+ grew [34]\.\d s old, not [12]\.\d s\./);
 });
 
@@ -175,15 +178,15 @@ test.each([
   ],
 ])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
   const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];
-  const engine = engineAt(changed(FIRST, clicks), 2.1 * US_PER_S);
-  expect(toldOf(engine, FIRST).plain).toContain(`You ${begun}.`);
+  const engine = engineAt(changedScenario(FIRST, clicks), 2.1 * US_PER_S);
+  expect(narrateRun(engine, FIRST).plain).toContain(`You ${begun}.`);
   engine.advance(3 * US_PER_S);
-  expect(toldOf(engine, FIRST).plain).toContain(`${ended}.`);
+  expect(narrateRun(engine, FIRST).plain).toContain(`${ended}.`);
 });
 
 test('the checkpoint’s jump and pause after a merge are not told as a cost', () => {
   const story = withTimers(FIRST, 'real');
-  const engine = engineAt(changed(story, ['12.2s mergeRegion region=4 target=5']), 16 * US_PER_S);
-  expect(toldOf(engine, story).plain).toMatch(/^You merged Region 4 into 5\. (?!.*(lag|behind|stuck))/);
+  const engine = engineAt(changedScenario(story, ['12.2s mergeRegion region=4 target=5']), 16 * US_PER_S);
+  expect(narrateRun(engine, story).plain).toMatch(/^You merged Region 4 into 5\. (?!.*(lag|behind|stuck))/);
   expect(engine.frame().outcome.result).toBe('ok');
 });

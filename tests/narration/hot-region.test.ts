@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { click } from '../../src/engine/free-play.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 test('load on a near leader is not said to make writes faster', () => {
   const story = storyOf('a-store-dies');
@@ -13,5 +13,5 @@ test('load on a near leader is not said to make writes faster', () => {
     { keeps: 'nothing', continues: 'always' },
   );
   engine.advance(7 * US_PER_S);
-  expect(toldOf(engine, story).experiment?.effects?.filter(({ a, b }) => b < a)).toEqual([]);
+  expect(narrateRun(engine, story).experiment?.effects?.filter(({ a, b }) => b < a)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { isReady } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { withLightLoad } from '../light.ts';
 import { judgedBy } from '../offers.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
@@ -75,7 +75,7 @@ test.each(partOf(STORIES, 5))(
     const { at } = engine;
     const script = story.commands.filter((command) => command.at <= at);
     const frame = engine.frame();
-    const before = toldOf(engine, story, 0).plain;
+    const before = narrateRun(engine, story, 0).plain;
     const message = offersFor(frame, refTo.message(frame.flights[0]?.id ?? 0));
     const offers = judgedBy(engine, [...allOffers(frame), ...message])
       .filter(isReady)
@@ -89,12 +89,12 @@ test.each(partOf(STORIES, 5))(
       engine.seek(at);
       expect(engine.act(action), words).toEqual({ ok: true, value: null });
       engine.advance(at + 10_000);
-      const told = [toldOf(engine, story, 0).plain];
+      const told = [narrateRun(engine, story, 0).plain];
       taken.push(kindOf(action));
       if (!followed.has(kindOf(action))) {
         followed.add(kindOf(action));
         engine.advance(at + 2_000_000);
-        told.push(toldOf(engine, story, 0).plain);
+        told.push(narrateRun(engine, story, 0).plain);
       }
       for (const sentence of told) {
         expect(sentence, words).not.toBe(before);

@@ -4,11 +4,11 @@ import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { groupOffers } from '../../src/ui/actions/group-offers.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { valueOf } from '../page/tab.ts';
 import { startEngine } from '../stories/broken.ts';
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 const STORIES = [
   'first-light',
@@ -25,7 +25,7 @@ test.each(STORIES)('%s: a grouped menu has each offer once, and no two look alik
   const { frame } = await engine.advance(1_500_000, Infinity);
   const peers = frame.regions.map((region) => refTo.peer(region.id, region.leader));
   for (const language of ['en', 'zh'] as const) {
-    await speak(language);
+    await loadLanguage(language);
     for (const ref of new Set([...peers, ...allOffers(frame).flatMap(({ about }) => about)])) {
       const offers = offersFor(frame, ref);
       const seen = groupOffers(

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
-import { resultOf } from '../../src/ui/narration/result.ts';
+import { storyResultText } from '../../src/ui/narration/result.ts';
 import { measured } from '../measured.ts';
 
 const stories = libraryList().map(({ id }) => id);
@@ -121,5 +121,5 @@ test('a lock with two holders is told as such', async () => {
 
 function resultAtEnd(scenario: ScenarioDoc): Promise<string> {
   const run = measured(scenario);
-  return resultOf(run, null, run.ask);
+  return storyResultText(run, null, run.ask);
 }

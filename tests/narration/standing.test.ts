@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { takeVerb, verbsIn } from '../../src/ui/actions/take-verb.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
 import { FRAME_MS, openTab } from '../page/tab.ts';
 import { must } from '../../src/base/assert.ts';
@@ -23,7 +23,7 @@ async function sentencesAfter(story: string, seconds: number, place: number) {
   let endMs = WATCHED_MS;
   for (let ms = 0; ms < endMs && store.getState().playing; ms += FRAME_MS) {
     const state = store.getState();
-    const words = plainOf(narrate(state, state.frame, state.cursor).words);
+    const words = stripMarkup(narrate(state, state.frame, state.cursor).words);
     const last = told.at(-1);
     if (last !== undefined && withoutFigures(words) === withoutFigures(last.words))
       Object.assign(last, { words, ms: last.ms + FRAME_MS });

@@ -1,11 +1,11 @@
 import type { ExperimentSpec } from '../../src/model/experiment.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
-type Run = Parameters<typeof toldOf>[0];
+type Run = Parameters<typeof narrateRun>[0];
 
 /**
- * `toldOf` for one run at several moments. As on the page, an episode's experiment goes on with the playhead, and is not played
+ * `narrateRun` for one run at several moments. As on the page, an episode's experiment goes on with the playhead, and is not played
  * again for each sentence. The run's commands must not change, and its cursor must not go back.
  */
 export function tellerOf(run: Run, story: ScenarioDoc) {
@@ -22,5 +22,5 @@ export function tellerOf(run: Run, story: ScenarioDoc) {
     },
   };
   return (aheadUs?: number, followsUs?: number) =>
-    toldOf({ ...same, doc: run.doc, at: run.at }, story, aheadUs, followsUs);
+    narrateRun({ ...same, doc: run.doc, at: run.at }, story, aheadUs, followsUs);
 }

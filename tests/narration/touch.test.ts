@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import type { RaftMessageRow } from '../../src/model/journal.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { engineOf } from '../figures/moment.ts';
 import { withLightLoad } from '../light.ts';
@@ -12,13 +12,13 @@ import { withLightLoad } from '../light.ts';
 const STORY = withLightLoad(storyOf('a-store-dies', { commands: [] }), 10);
 
 function runOf(seconds: number, ...clicks: string[]) {
-  const engine = engineOf(changed(STORY, clicks));
+  const engine = engineOf(changedScenario(STORY, clicks));
   engine.advance(seconds * US_PER_S);
   return engine;
 }
 
 function stepsAt(seconds: number, ...clicks: string[]): string[] {
-  return toldOf(runOf(seconds, ...clicks), STORY).steps.map(({ words, at }) =>
+  return narrateRun(runOf(seconds, ...clicks), STORY).steps.map(({ words, at }) =>
     (at ?? Infinity) <= seconds * US_PER_S ? words : `(${words})`,
   );
 }
@@ -36,7 +36,7 @@ const PUT = '2.1s put key=mango value=1';
 test('a write is followed to the checkpoint, and its answer has the stage’s form of a timestamp', () => {
   expect(stepsAt(4, PUT)).toEqual(WAY);
   expect(stepsAt(4, '2.1s delete key=mango')).toEqual(WAY);
-  expect(toldOf(runOf(4, PUT), STORY).plain).toMatch(
+  expect(narrateRun(runOf(4, PUT), STORY).plain).toMatch(
     /The answer: ok, at ts \d\s\d{3} · \d+\. It was copied after/,
   );
 });
@@ -91,7 +91,7 @@ test.each([
   while (wanted() === undefined && engine.at < 5 * US_PER_S) engine.advance(engine.at + 5_000);
   const { seq, sentAt } = must(wanted(), 'such a message');
   const dropped = runOf(sentAt / US_PER_S + 3, ...clicks, `${sentAt}us dropMessage message=${seq}`);
-  expect(toldOf(dropped, STORY).plain).toMatch(words);
+  expect(narrateRun(dropped, STORY).plain).toMatch(words);
 });
 
 test.each([
@@ -99,10 +99,10 @@ test.each([
   ['replaces a dead one', ['1s kill process=store-1'], /Store 4 has 6 replicas\./],
 ])('an added store %s after one more click', (_, clicks, words) => {
   const engine = runOf(6, ...clicks, '4s addStore az=az-1');
-  expect(toldOf(engine, STORY).plain).toContain('It stays empty, since PD’s scheduling is off.');
+  expect(narrateRun(engine, STORY).plain).toContain('It stays empty, since PD’s scheduling is off.');
   const { action, also = [] } = must(balanceOffers(engine.frame())[0], 'the offer');
   for (const each of [action, ...also]) expect(engine.act(each).ok).toBe(true);
   engine.advance(12 * US_PER_S);
-  expect(toldOf(engine, STORY).plain).toMatch(words);
+  expect(narrateRun(engine, STORY).plain).toMatch(words);
   expect(balanceOffers(engine.frame())).toEqual([]);
 });

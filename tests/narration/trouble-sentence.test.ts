@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { smallOf } from '../light.ts';
 
 const FIRST_LIGHT = storyOf('first-light');
 const STORY = smallOf(FIRST_LIGHT);
 
 function toldAt(seconds: number, script: readonly string[], story = STORY) {
-  const engine = engineOf(changed(story, script));
+  const engine = engineOf(changedScenario(story, script));
   engine.advance(seconds * US_PER_S);
-  return [engine.frame().outcome.result, toldOf(engine, story).plain];
+  return [engine.frame().outcome.result, narrateRun(engine, story).plain];
 }
 
 test.each([

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { english } from '../../src/dump/words/index.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { createCore } from '../../src/engine/core.ts';
 import { WriteReplay } from '../../src/engine/waterfall/replay.ts';
@@ -9,16 +9,16 @@ import type { Fork } from '../../src/model/fork.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { tellHistory } from '../../src/ui/breaking/fork/history/tell-history.ts';
-import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { labelHistory } from '../../src/ui/breaking/fork/history/tell-history.ts';
+import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
 import { headlineOf } from '../../src/ui/breaking/headline.ts';
 import { splitAtCode } from '../../src/ui/cluster/paste/split-at-code.ts';
-import { markCaption, piecesOf, plainOf } from '../../src/ui/narration/markup.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { say, speak } from '../../src/ui/strings/index.ts';
+import { markCaption, piecesOf, stripMarkup } from '../../src/ui/narration/markup.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { marked } from '../../src/ui/strings/marked.ts';
 import { importedZh } from '../../src/ui/strings/zh/dump/index.ts';
-import { sentenceOf } from '../../src/ui/waterfall/words.ts';
+import { latencySentence } from '../../src/ui/waterfall/words.ts';
 import { valueOf } from '../page/tab.ts';
 import { bothOf, forkOf } from '../stories/broken.ts';
 
@@ -59,10 +59,10 @@ function explained(key: string, old: string, newer: string) {
   const retyped = JSON.parse(JSON.stringify(fork), (_, each: unknown) => typed.get(each) ?? each) as Fork;
   const own = { ...retyped, origin: { ...fork.origin, says } };
   const run = { ...both, scenario, damage: own.origin };
-  const { cards, origin, keys, needs, names } = tellFork(own, run);
-  const { marks } = tellHistory(own, must(own.history, 'a history'), names);
+  const { cards, origin, keys, needs, names } = describeFork(own, run);
+  const { marks } = labelHistory(own, must(own.history, 'a history'), names);
   return {
-    headline: plainOf(headlineOf(run, own)),
+    headline: stripMarkup(headlineOf(run, own)),
     cards: cards.map(({ text }) => text).join(' '),
     marks: marks.map(({ label }) => label).join(' '),
     origin,
@@ -95,7 +95,7 @@ test('a long key gets a letter, and only a note has its beginning', () => {
 test('a command on a span is named, and not folded like a request', () => {
   const commands = [{ at: 0, do: 'moveSpan', changefeed: 'cf-1', key: 'store-2', to: 'capture-b' } as const];
   const needs = { all: [0], commands: [0], isProved: true };
-  const told = tellFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
+  const told = describeFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
   expect(told.needs.named).toEqual(['move the span of cf-1 that holds "store-2" to capture B (0.000 s)']);
 });
 
@@ -118,32 +118,32 @@ test('a caption keeps its author’s marks', () => {
     { words: 'This one', refs: ['store:2'] },
     { words: 'those', refs: ['region:4', 'region:5'] },
   ]);
-  expect(plainOf(markCaption('[[region:2|Region 2]] waits.', undefined))).toBe('Region 2 waits.');
+  expect(stripMarkup(markCaption('[[region:2|Region 2]] waits.', undefined))).toBe('Region 2 waits.');
 });
 
 describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as it is', (language) => {
-  beforeAll(() => speak(language));
-  afterAll(() => speak('en'));
+  beforeAll(() => loadLanguage(language));
+  afterAll(() => loadLanguage('en'));
 
   test('by a broken rule’s headline', () => {
     for (const [text, headline] of [
       [VALUE, say.damage(both.damage.says, '', String)],
       [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO], '', String)],
     ] as const) {
-      expect(plainOf(headline)).toContain(text);
+      expect(stripMarkup(headline)).toContain(text);
       expect(stressed(headline)).toHaveLength(1);
     }
   });
 
   test('by its cards', () => {
-    const { cards, origin } = tellFork(fork, both);
+    const { cards, origin } = describeFork(fork, both);
     expect(cards.map(({ text }) => text).join()).toContain(KEY);
     for (const text of [KEY, VALUE]) expect(origin).toContain(text);
   });
 
   test('by the sentence of a broken guarantee', () => {
     const engine = engineAt({ ...STALE, rules: { off: [RULE] } }, 7 * US_PER_S);
-    const { plain, words } = toldOf(engine, LEASE);
+    const { plain, words } = narrateRun(engine, LEASE);
     expect(plain).toContain(KEY);
     expect(stressed(words)).toHaveLength(1);
   });
@@ -153,15 +153,15 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
     [VALUE, [`1s put key=a value="${VALUE}"`]],
     [VALUE, [`0.9s put key=a value="${VALUE}"`, '1s get key=a']],
   ])('by the narration: %s after %j', (text, script) => {
-    const engine = engineAt(changed(STORY, script), 1.2 * US_PER_S);
-    expect(toldOf(engine, STORY).plain).toContain(text);
+    const engine = engineAt(changedScenario(STORY, script), 1.2 * US_PER_S);
+    expect(narrateRun(engine, STORY).plain).toContain(text);
   });
 
   test('by the narration of a zone', () => {
     const azs = STORY.cluster.azs.map((zone, i) => (i === 1 ? { ...zone, name: KEY } : zone));
     const story = { ...STORY, cluster: { ...STORY.cluster, azs } };
-    const engine = engineAt(changed(story, ['1s killAz az=az-2']), 1.1 * US_PER_S);
-    expect(stressed(toldOf(engine, story).words)).toContainEqual(expect.stringContaining(KEY));
+    const engine = engineAt(changedScenario(story, ['1s killAz az=az-2']), 1.1 * US_PER_S);
+    expect(stressed(narrateRun(engine, story).words)).toContainEqual(expect.stringContaining(KEY));
   });
 
   test('by a waterfall', () => {
@@ -169,7 +169,7 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
     core.advance(2 * US_PER_S);
     const replay = new WriteReplay(core, must(core.slowestWrite(0, core.at), 'a write'));
     while (!replay.advance(core.newest, 1_000));
-    expect(sentenceOf(must(replay.waterfall, 'a waterfall'), core.frame())).toContain(KEY);
+    expect(latencySentence(must(replay.waterfall, 'a waterfall'), core.frame())).toContain(KEY);
   });
 
   test('by the facts about a pasted cluster', () => {

@@ -3,17 +3,22 @@ import { must } from '../../src/base/assert.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { FAULTS } from '../../src/faults/index.ts';
 import type { Action } from '../../src/model/command.ts';
-import { ACTIONS, type Draft } from '../../src/scenario/actions/index.ts';
+import { ACTIONS, type DraftAction } from '../../src/scenario/actions/index.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
-import { type Choice, choiceOf, declaredChoices, valueOf } from '../../src/ui/actions/choices.ts';
-import { actionOf, type Entries, entriesOf, readTyped } from '../../src/ui/actions/form/entries.ts';
-import { DECLARED, fieldsOf, kindOf, wordsOfKind } from '../../src/ui/actions/form/fields.ts';
+import { type Choice, choiceOf, declaredChoices, searchTextOf } from '../../src/ui/actions/choices.ts';
+import {
+  actionOf,
+  type FieldTexts,
+  initialFieldTexts,
+  parseTypedAction,
+} from '../../src/ui/actions/form/entries.ts';
+import { EMPTY_DRAFTS, fieldsOf, kindOf, actionKindStrings } from '../../src/ui/actions/form/fields.ts';
 import { rank } from '../../src/ui/actions/palette-rank.ts';
-import { formerWords } from '../../src/ui/offers/former-words.ts';
-import { LIKELY } from '../../src/ui/offers/likely.ts';
+import { formerLabel } from '../../src/ui/offers/former-words.ts';
+import { COMMON_ACTIONS } from '../../src/ui/offers/likely.ts';
 import { allOffers } from '../../src/ui/offers/offers.ts';
 import { isRedundant } from '../../src/ui/offers/redundant.ts';
-import { say, speak } from '../../src/ui/strings/index.ts';
+import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { judgedBy } from '../offers.ts';
 
 const engine = engineAt(storyOf('a-store-dies'), 5_000_000);
@@ -24,22 +29,22 @@ const frame = engine.frame();
 const ignore = () => undefined;
 const declared = () => declaredChoices(ignore, ignore);
 const found = (words: string, choices: readonly Choice[] = declared()) =>
-  choices.filter((choice) => rank(valueOf(choice), words) > 0).map(({ hint }) => hint);
-const filled = (draft: Draft, typed: Entries = {}) =>
-  actionOf(draft, { ...entriesOf(draft, frame), ...typed }, frame);
-const fault = (kind: string): Draft => ({ do: 'fault', id: 'f', fault: kind });
+  choices.filter((choice) => rank(searchTextOf(choice), words) > 0).map(({ hint }) => hint);
+const filled = (draft: DraftAction, typed: FieldTexts = {}) =>
+  actionOf(draft, { ...initialFieldTexts(draft, frame), ...typed }, frame);
+const fault = (kind: string): DraftAction => ({ do: 'fault', id: 'f', fault: kind });
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 describe.each(['en', 'zh'] as const)('in %s', (language) => {
   test('the palette has every action and fault, each with its own title and a label for each parameter', async () => {
-    await speak(language);
+    await loadLanguage(language);
     for (const { id } of [...ACTIONS.filter((each) => each.id !== 'fault'), ...FAULTS])
       expect(found(id)).toContain(id);
-    const titles = [...DECLARED, fault('unknown')].map((draft) => wordsOfKind(draft)[0]);
+    const titles = [...EMPTY_DRAFTS, fault('unknown')].map((draft) => actionKindStrings(draft)[0]);
     expect(new Set(titles).size).toBe(titles.length);
-    for (const draft of DECLARED) {
-      const [title, labels] = wordsOfKind(draft);
+    for (const draft of EMPTY_DRAFTS) {
+      const [title, labels] = actionKindStrings(draft);
       const fields = fieldsOf(draft);
       expect(/\p{Script=Han}/u.test(title), title).toBe(language === 'zh');
       expect(Object.keys(labels), title).toEqual(fields.map(({ name }) => name));
@@ -51,9 +56,9 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
   });
 
   test('the palette uses the label of every button beside a clicked thing', async () => {
-    await speak(language);
+    await loadLanguage(language);
     const rows = [...allOffers(frame), ...declared()].map(({ words }) => words).join();
-    for (const kind of LIKELY) expect(rows).toContain(say.offers.labels[kind]);
+    for (const kind of COMMON_ACTIONS) expect(rows).toContain(say.offers.labels[kind]);
   });
 });
 
@@ -88,10 +93,10 @@ test.each([
     ],
   ],
 ] as const)('the words of release 0.5 still find their offers in %s', async (language, all) => {
-  await speak(language);
+  await loadLanguage(language);
   const offers = allOffers(frame);
   for (const words of all) {
-    expect(offers.map(formerWords)).toContain(words);
+    expect(offers.map(formerLabel)).toContain(words);
     expect(
       found(
         words,
@@ -126,7 +131,7 @@ test('a form that is saved untouched leaves every command of the library as it i
 });
 
 test('a new form is valid as it opens, unless the run has nothing to choose', () => {
-  for (const draft of DECLARED) {
+  for (const draft of EMPTY_DRAFTS) {
     const action = filled(draft.do === 'fault' ? fault(kindOf(draft)) : draft);
     for (const problem of Object.values(action.ok ? {} : action.error))
       expect(problem, kindOf(draft)).toContain('nothing to choose');
@@ -145,11 +150,11 @@ test.each(['', 'soon', '-5', '0', '2 h', '1e3'])('"%s" is refused beside the del
 });
 
 test('defaults are shown in milliseconds and per cent', () => {
-  expect(entriesOf(fault('slow-link'), frame)).toMatchObject({ addUs: '20' });
-  expect(entriesOf(fault('lossy-link'), frame)).toMatchObject({ lossPpm: '1' });
+  expect(initialFieldTexts(fault('slow-link'), frame)).toMatchObject({ addUs: '20' });
+  expect(initialFieldTexts(fault('lossy-link'), frame)).toMatchObject({ lossPpm: '1' });
 });
 
 test('a typed fault must have its own parameters', () => {
-  const read = readTyped('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
+  const read = parseTypedAction('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
   expect(must(read.ok ? null : read.error, 'the refusal')).toContain('no parameter "delay"');
 });

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ok } from '../../src/base/result.ts';
-import { momentOf } from '../../src/scenario/document/captions.ts';
+import { captionTimeOf } from '../../src/scenario/document/captions.ts';
 import type { Beat } from '../../src/scenario/document/document.ts';
 import { World } from '../../src/sim/world.ts';
-import { removeCaptions, retell, undoRemoval } from '../../src/ui/script/retell.ts';
-import { actAlone } from '../../src/ui/state/act-alone.ts';
+import { removeCaptions, editStoryText, undoRemoval } from '../../src/ui/script/retell.ts';
+import { applyClick } from '../../src/ui/state/act-alone.ts';
 import { withCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
 import { goToStop } from '../../src/ui/state/lesson-moves.ts';
@@ -16,7 +16,7 @@ const KILL = { do: 'kill', process: 'store-3' } as const;
 const PUT = { do: 'put', key: 'z', value: '1' } as const;
 
 const addCaption = (tab: TestTab, caption: string, on: Beat['on'] = { at: tab.state.cursor }) =>
-  retell(tab, (telling) =>
+  editStoryText(tab, (telling) =>
     ok({ ...telling, beats: withCaption(telling.beats, { caption, on }, Infinity, []) }),
   );
 
@@ -35,9 +35,9 @@ test('editing or removing words computes no event, and the stage stands', async 
   tab.store.subscribe(({ shown, opening, pendingSeek }) =>
     stands.push(shown?.at === 3.5e6 && (opening ?? pendingSeek) === null),
   );
-  const moments = () => tab.state.scenario?.beats.map((beat) => momentOf(beat, tab.state.marks));
+  const moments = () => tab.state.scenario?.beats.map((beat) => captionTimeOf(beat, tab.state.marks));
   const before = moments();
-  await retell(tab, ({ beats }) =>
+  await editStoryText(tab, ({ beats }) =>
     ok({ title: 'Mine', shows: '', beats: beats.map((beat) => ({ ...beat, caption: 'Same.' })) }),
   );
   await removeCaptions(tab, ({ on }) => 'kind' in on);
@@ -54,10 +54,10 @@ test('editing or removing words computes no event, and the stage stands', async 
 
 test.each(['', '&tool=script'])('a click in the past keeps the commands of an author%s', async (tool) => {
   const tab = await openTab(`#/a-store-dies?t=0.5s${tool}`);
-  await actAlone(tab.controller, KILL);
+  await applyClick(tab.controller, KILL);
   await addCaption(tab, 'It is dead.');
   await tab.controller.seek(300_000);
-  await actAlone(tab.controller, PUT);
+  await applyClick(tab.controller, PUT);
   expect(tab.state.commands.slice(0, 3)).toMatchObject([
     { do: 'continueRun' },
     PUT,
@@ -71,13 +71,13 @@ test.each([
 ])('with a caption at %i µs, a first click keeps the story’s script: %s', async (at, isKept) => {
   const tab = await openTab('#/h5-merge-without-flush?t=0.2s');
   await addCaption(tab, 'Look.', { at });
-  await actAlone(tab.controller, PUT);
+  await applyClick(tab.controller, PUT);
   expect(tab.state.commands.some((command) => command.do === 'mergeRegion')).toBe(isKept);
 });
 
 test('Undo brings back what Back to the lesson has taken away', async () => {
   const tab = await openTab('#/h5-merge-without-flush?look=lesson&stop=2');
-  await actAlone(tab.controller, KILL);
+  await applyClick(tab.controller, KILL);
   const { commands } = tab.state;
   await goToStop(tab.controller, 1);
   expect(tab.state.commands).not.toEqual(commands);
@@ -89,7 +89,7 @@ test('a removal can be undone after other edits and a reload, but not in another
   const [tab, other] = [await openTab('#/hlc-split?t=0.2s'), await openTab('#/hlc-split?t=0.2s')];
   const written = captionsIn(tab);
   await removeCaptions(tab, () => true);
-  await retell(tab, (telling) => ok({ ...telling, title: 'Emptied' }));
+  await editStoryText(tab, (telling) => ok({ ...telling, title: 'Emptied' }));
   const reloaded = await openTab(await tab.link());
   expect(captionsIn(reloaded)).toEqual([]);
   for (const each of [other, reloaded, reloaded]) {
@@ -100,7 +100,7 @@ test('a removal can be undone after other edits and a reload, but not in another
 
 test('a caption whose event never comes is named', async () => {
   const author = await openTab('#/hlc-split?t=0.2s');
-  await actAlone(author.controller, PUT);
+  await applyClick(author.controller, PUT);
   await addCaption(author, 'A **store** dies.', { kind: 'process.crashed', nth: 1 });
   const reader = await openTab(await author.lessonLink());
   expect(await allStops(reader)).toEqual([0]);

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { CHOICE_PARAMS, chosenIn, NO_CHOICES } from '../../src/scenario/link/choices.ts';
-import { compose } from '../../src/ui/state/composition.ts';
+import { CHOICE_PARAMS, nonDefaultChoices, NO_CHOICES } from '../../src/scenario/link/choices.ts';
+import { composeStoryView } from '../../src/ui/state/composition.ts';
 import { goToStop } from '../../src/ui/state/lesson-moves.ts';
 import { showEverything } from '../../src/ui/state/lesson.ts';
 import { openTradeOff } from '../../src/ui/state/open-trade-off.ts';
@@ -34,7 +34,7 @@ test.each<[string, (tab: TestTab) => Promise<unknown>]>([
   const { scenario } = tab.state;
   await rebuild(tab);
   expect(tab.state.scenario).not.toEqual(scenario);
-  expect([chosenIn(tab.state), tab.state.selection]).toEqual([OTHER_CHOICES, 'store:2']);
+  expect([nonDefaultChoices(tab.state), tab.state.selection]).toEqual([OTHER_CHOICES, 'store:2']);
 });
 
 test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
@@ -47,18 +47,18 @@ test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
       await vi.waitUntil(() => tab.address.href !== href, { interval: 1, timeout: 30_000 });
     }
     for (const again of [tab.address.href, await tab.link()])
-      expect(chosenIn((await openTab(again)).state)).toEqual(OTHER_CHOICES);
+      expect(nonDefaultChoices((await openTab(again)).state)).toEqual(OTHER_CHOICES);
     expect(tab.earlier).toEqual([]);
   },
 );
 
 test('a lesson has its author’s choices, also after its reader has made others', async () => {
   const reader = await openTab(await (await chosenTab()).lessonLink());
-  expect(chosenIn(reader.state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
   showEverything(reader.store);
   reader.store.setState(NO_CHOICES);
   await goToStop(reader.controller, 0);
-  expect(chosenIn(reader.state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultChoices(reader.state)).toEqual(OTHER_CHOICES);
 });
 
 test('another story starts without them, and Back returns to them', async () => {
@@ -66,12 +66,12 @@ test('another story starts without them, and Back returns to them', async () => 
   await tab.address.remember();
   await tab.opener.openStory('one-write');
   expect(tab.state).toMatchObject(NO_CHOICES);
-  expect(chosenIn((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultChoices((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
 });
 
 test('a changefeed or a Region that the run lacks gives way to the default', async () => {
   const { state } = await openTab('#/first-light?t=0.2s&changefeed=none&log=99');
-  expect(state.scenario && compose(state.scenario, state.frame, state).changefeed).toBe('cf-1');
+  expect(state.scenario && composeStoryView(state.scenario, state.frame, state).changefeed).toBe('cf-1');
   expect([state.openLog, state.banner]).toEqual([null, '']);
 });
 

@@ -1,7 +1,7 @@
-import type { Chosen } from '../../src/scenario/link/choices.ts';
+import type { PartialChoices } from '../../src/scenario/link/choices.ts';
 
 /** For each choice, a value that is not its default. A new choice does not compile without one. */
-export const OTHER_CHOICES: Required<Chosen> = {
+export const OTHER_CHOICES: Required<PartialChoices> = {
   stageView: 'sorter',
   changefeed: 'cf-sql',
   pinnedLog: 2,

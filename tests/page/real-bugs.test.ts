@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { openedAt } from '../../src/app/address.ts';
+import { runAtAddress } from '../../src/app/address.ts';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { KNOWN_BUGS, reportUrl } from '../../src/scenario/library/known-bugs.ts';
 import { storySearch } from '../../src/scenario/library/search.ts';
-import { holds } from '../../src/scenario/rules/index.ts';
-import { isAbout } from '../../src/scenario/rules/with-and-without.ts';
+import { ruleHolds } from '../../src/scenario/rules/index.ts';
+import { isScenarioForRule } from '../../src/scenario/rules/with-and-without.ts';
 import { topicFilters } from '../../src/ui/course/gallery/filters.ts';
 import { bugAfter, bugHref, REAL_BUGS, realBugOf } from '../../src/ui/state/real-bugs.ts';
 import { bugsEn } from '../../src/ui/strings/en/bugs.ts';
@@ -26,16 +26,16 @@ test('every report has a URL', () => {
 
 test('a bug opens on its broken run, and its story has the fix', async () => {
   for (const bug of REAL_BUGS) {
-    const { scenario, viewpoint } = valueOf(await openedAt(bugHref(bug)));
+    const { scenario, viewpoint } = valueOf(await runAtAddress(bugHref(bug)));
     expect([scenario.id, viewpoint.brokenRule]).toEqual([bug.story, bug.rule?.id]);
-    expect(bug.rule === null || holds(scenario.rules, bug.rule.id), bug.story).toBe(true);
+    expect(bug.rule === null || ruleHolds(scenario.rules, bug.rule.id), bug.story).toBe(true);
   }
 });
 
 test('a bug may share its rule with another story', () => {
   const { story, rule } = must(realBugOf('h2-flush-too-late'), 'the bug');
   expect(rule?.id).toBe('R-SYNC-GATE');
-  expect(isAbout(must(rule, 'its rule'), must(libraryDoc(story), 'its story'))).toBe(true);
+  expect(isScenarioForRule(must(rule, 'its rule'), must(libraryDoc(story), 'its story'))).toBe(true);
 });
 
 test('the bugs without a rule come last, and only they say why they have no broken run', () => {

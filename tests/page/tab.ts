@@ -1,6 +1,6 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { AddressBar } from '../../src/app/history.ts';
-import { Opener } from '../../src/app/opener.ts';
+import { RunOpener } from '../../src/app/opener.ts';
 import type { Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { MarkRow } from '../../src/model/series.ts';
@@ -79,7 +79,7 @@ export async function openTab(link: string, initial: Partial<UiState> = {}) {
   const page = { store, engine, controller, startJobWorker: startEngine };
   const isEmbedded = store.getState().embed !== null;
   const address = new AddressBar(store, (more) => makeLink(engine, store, more), isEmbedded, browser);
-  const opener = new Opener(store, controller, address, isEmbedded, (viewpoint) =>
+  const opener = new RunOpener(store, controller, address, isEmbedded, (viewpoint) =>
     openTradeOff(page, viewpoint),
   );
   onTestFinished(() => {

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/chance.ts';
-import { CHOICE_KEYS, chosenIn } from '../../src/scenario/link/choices.ts';
+import { CHOICE_KEYS, nonDefaultChoices } from '../../src/scenario/link/choices.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
-import { removeCaptions, retell, undoRemoval } from '../../src/ui/script/retell.ts';
-import { actAlone } from '../../src/ui/state/act-alone.ts';
+import { removeCaptions, editStoryText, undoRemoval } from '../../src/ui/script/retell.ts';
+import { applyClick } from '../../src/ui/state/act-alone.ts';
 import { withCaption } from '../../src/ui/state/authoring.ts';
 import { undo } from '../../src/ui/state/command-edits.ts';
 import { goToStop } from '../../src/ui/state/lesson-moves.ts';
 import {
-  framedLesson,
+  openLessonOf,
   isReadersTurn,
-  isUntouched,
+  isRunUnchanged,
   showEverything,
   stopsOf,
-  toldStop,
+  shownStop,
 } from '../../src/ui/state/lesson.ts';
 import { clicksOf } from '../../src/ui/state/original.ts';
 import { rerun } from '../../src/ui/state/rerun.ts';
@@ -35,7 +35,7 @@ async function reachStop(tab: TestTab, index: number): Promise<void> {
   if (lesson === null) return;
   const stops = stopsOf(lesson);
   expect(lesson).toMatchObject({ isOpen: true, move: null, index: Math.min(index, stops.length - 1) });
-  expect([cursor, isUntouched(lesson.run, tab.state)]).toEqual([stops[lesson.index]?.at, true]);
+  expect([cursor, isRunUnchanged(lesson.run, tab.state)]).toEqual([stops[lesson.index]?.at, true]);
 }
 
 /** These controls are only on the whole page. */
@@ -59,10 +59,11 @@ const ACTS: Readonly<Record<string, Act>> = {
     if (!isReadersTurn(tab.state)) await reachStop(tab, index);
     await pressSwitch(tab.controller, pick(stops[index]?.switches ?? [], rng));
     await tab.frame();
-    expect(framedLesson(tab.state)).toMatchObject({ index });
+    expect(openLessonOf(tab.state)).toMatchObject({ index });
   },
   seek: ({ controller }, rng) => controller.seek(1 + rng.below(2_000_000)),
-  click: ({ controller }, rng) => actAlone(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
+  click: ({ controller }, rng) =>
+    applyClick(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
   undo: ({ controller }) => undo(controller),
   tool: ({ controller }, rng) =>
     showTool(controller, rng.chance(1, 3) ? null : pick(['log', 'script'] as const, rng)),
@@ -75,14 +76,14 @@ const ACTS: Readonly<Record<string, Act>> = {
     rerun(controller, ({ rules }) => ({ rules: withRule(rules, 'R-PREVOTE', rng.chance(1, 2)) })),
   ),
   title: outside((tab, rng) =>
-    retell(tab, (telling) => ok({ ...telling, title: `第 ${rng.below(1_000)} 课` })),
+    editStoryText(tab, (telling) => ok({ ...telling, title: `第 ${rng.below(1_000)} 课` })),
   ),
   caption: outside((tab, rng) => {
     const { cursor: at, marks } = tab.state;
     const on = rng.chance(2, 3)
       ? { at: Math.floor(at) }
       : ({ kind: 'raft.committed', nth: 1 + rng.below(3) } as const);
-    return retell(tab, (telling) =>
+    return editStoryText(tab, (telling) =>
       ok({ ...telling, beats: withCaption(telling.beats, { caption: 'Look.', on }, at, marks) }),
     );
   }),
@@ -93,7 +94,7 @@ const ACTS: Readonly<Record<string, Act>> = {
 async function seenIn({ state, engine }: TestTab) {
   const { cursor, frame, selection, tool, differsFrom } = state;
   // A Your turn that was played is shared as its run, on the whole page.
-  const lesson = isReadersTurn(state) ? null : framedLesson(state);
+  const lesson = isReadersTurn(state) ? null : openLessonOf(state);
   return {
     ...{
       document: await engine.document(),
@@ -101,7 +102,13 @@ async function seenIn({ state, engine }: TestTab) {
       fingerprint: frame?.fingerprint,
       differsFrom,
     },
-    ...{ selection, tool, ...chosenIn(state), ...clicksOf(state), stop: lesson && toldStop(lesson)?.id },
+    ...{
+      selection,
+      tool,
+      ...nonDefaultChoices(state),
+      ...clicksOf(state),
+      stop: lesson && shownStop(lesson)?.id,
+    },
   };
 }
 

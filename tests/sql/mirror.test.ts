@@ -2,7 +2,7 @@ import initSqlJs from 'sql.js';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
-import { Mirror } from '../../src/database/mirror.ts';
+import { SqliteMirror } from '../../src/database/mirror.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Engine } from '../../src/engine/index.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
@@ -23,7 +23,7 @@ test('SQLite has the rows of the simulated database, wherever a person goes in a
   const built = createEngine(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  const mirror = new Mirror(await initSqlJs());
+  const mirror = new SqliteMirror(await initSqlJs());
   const rng = Rng.fromSeed(7);
   let anew = 0;
   let further = 0;
@@ -46,7 +46,7 @@ test('SQLite has the rows of the simulated database, wherever a person goes in a
 });
 
 test('people read and do not write, and hear what SQLite has against a query', async () => {
-  const mirror = new Mirror(await initSqlJs());
+  const mirror = new SqliteMirror(await initSqlJs());
   const txns = [["INSERT INTO `bank`.`accounts` (`id`,`balance`,`note`) VALUES (1,97,'x')"]];
   mirror.follow({ from: 0, txns, length: 1, digest: 5 });
   expect(mirror.query('SELECT sum(balance) AS sum FROM bank.accounts')).toEqual({
@@ -66,7 +66,7 @@ test.each(['BEGIN', '/* go */ SAVEPOINT a', 'DETACH bank', 'PRAGMA bank.max_page
   'SQLite goes on following the run after %s',
   async (statement) => {
     const engine = engineAt(storyOf('sql-sink'), 2 * S);
-    const mirror = new Mirror(await initSqlJs());
+    const mirror = new SqliteMirror(await initSqlJs());
     const ask = (text: string) => {
       mirror.follow(must(engine.committed(SERVER, mirror.followed), 'what was committed'));
       return mirror.query(text);

@@ -1,13 +1,13 @@
 import initSqlJs from 'sql.js';
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { Mirror } from '../../src/database/mirror.ts';
+import { SqliteMirror } from '../../src/database/mirror.ts';
 import { tablesIn, txnsIn } from '../../src/database/testing.ts';
 import type { Engine } from '../../src/engine/index.ts';
 import { everyDdlWithCrashes, tablesInStores } from '../../src/engine/servers/testing.ts';
 import type { Tables } from '../../src/engine/servers/testing.ts';
 import { initialTables } from '../../src/model/catalogue.ts';
-import { NOTHING_FOLLOWED } from '../../src/model/committed.ts';
+import { SQL_HISTORY_START } from '../../src/model/committed.ts';
 
 /* Readers that know the formats from their documentation alone. They turn what `--sink-out` writes into statements for SQLite. */
 
@@ -61,7 +61,7 @@ function canalChanges({ table, type, data }: Canal): readonly string[] {
 }
 
 function executed(txns: readonly (readonly string[])[]): Tables {
-  const mirror = new Mirror(sql);
+  const mirror = new SqliteMirror(sql);
   mirror.follow({ from: 0, tables: initialTables(engine.doc.cluster.tables), txns, length: 1, digest: 0 });
   return tablesIn(mirror);
 }
@@ -88,8 +88,8 @@ test('statements.sql gives its tables in SQLite, and so does the database of the
     'script',
   );
   expect(executed(txnsIn(text.replaceAll(/^CREATE \w+ IF NOT EXISTS .*\n/gm, '')))).toEqual(upstream);
-  const mirror = new Mirror(sql);
-  mirror.follow(must(engine.committed('mysql-1', NOTHING_FOLLOWED), 'what was committed'));
+  const mirror = new SqliteMirror(sql);
+  mirror.follow(must(engine.committed('mysql-1', SQL_HISTORY_START), 'what was committed'));
   expect(tablesIn(mirror)).toEqual(upstream);
 });
 

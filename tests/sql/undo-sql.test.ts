@@ -2,9 +2,9 @@ import initSqlJs from 'sql.js';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
-import { Mirror } from '../../src/database/mirror.ts';
+import { SqliteMirror } from '../../src/database/mirror.ts';
 import { tablesIn, txnsIn } from '../../src/database/testing.ts';
-import { Played, variantOf } from '../../src/engine/recovery/testing.ts';
+import { PlayedRun, variantOf } from '../../src/engine/recovery/testing.ts';
 import { tablesInStores } from '../../src/engine/servers/testing.ts';
 import type { ChangedRow } from '../../src/formats/row-change.ts';
 import { ACCOUNTS_ONLY, initialTables } from '../../src/model/catalogue.ts';
@@ -24,7 +24,7 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
       "INSERT INTO bank.accounts VALUES ($1, $2, '$3')",
     ),
   );
-  const mirror = new Mirror(sql);
+  const mirror = new SqliteMirror(sql);
   mirror.follow({ from: 0, txns: [inserts, ...txnsIn(script)], length: 1, digest: 0 });
   const answer = mirror.query(SELECT);
   return answer.ok
@@ -35,7 +35,7 @@ function afterScript(rows: Readonly<Record<string, string | null>>, script: stri
 test.each(UNDO_MODES)(
   'undo.sql takes SQLite from the state of the disaster to that of the syncpoint: %s',
   (mode) => {
-    const run = new Played(variantOf('dr-undo', ['at=4.7s disaster']), 4.8);
+    const run = new PlayedRun(variantOf('dr-undo', ['at=4.7s disaster']), 4.8);
     run.type(`cdc cli undo --mode ${mode}`, 0);
     run.until('recovery.phase', 2);
     const torn = run.accounts('recovery');
@@ -59,7 +59,7 @@ test.each(UNDO_MODES)(
       'workload[1].rows=30',
       'workload[1].deletePercent=50',
     ];
-    const run = new Played(variantOf('ddl-no-way-back', [column], set), 6.5);
+    const run = new PlayedRun(variantOf('ddl-no-way-back', [column], set), 6.5);
     const { primaryTs } = must(run.all('syncpoint.written').at(-1), 'syncpoint');
     const then = tablesInStores(run.engine, 'upstream', primaryTs);
     run.type('disaster', 0.1);
@@ -79,7 +79,7 @@ test.each(UNDO_MODES)(
         rows.slice(1).map((row) => `INSERT INTO ${name} VALUES (${row.map((cell) => `'${cell}'`).join()})`),
       ),
     ];
-    const mirror = new Mirror(sql);
+    const mirror = new SqliteMirror(sql);
     const tables = initialTables(run.engine.doc.cluster.tables);
     mirror.follow({ from: 0, tables, txns: [setup, ...txnsIn(text)], length: 1, digest: 0 });
     expect(tablesIn(mirror)).toEqual(then);
@@ -101,7 +101,7 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
     'at=2.3s ddl op=dropColumn table=journal column=note',
     'at=2.6s ddl op=renameTable table=journal to=ledger',
   ];
-  const run = new Played(
+  const run = new PlayedRun(
     variantOf(
       'ddl-every-kind',
       ['at=1.9s kill process=mysql-1', ...commands],
@@ -116,7 +116,7 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
   expect(run.all('ddl.applied')).toEqual([]);
   expect(run.type('recover way=redo')).toBe('');
   expect(run.bill).toMatchObject({ claimedTs: resolved, equal: true, tornTxns: 0 });
-  const mirror = new Mirror(sql);
+  const mirror = new SqliteMirror(sql);
   mirror.follow(must(run.engine.committed('mysql-1', mirror.followed), 'what was committed'));
   expect(tablesIn(mirror)).toEqual(then);
   expect(then['bank.ledger']?.[0]).toEqual(['id', 'amount', 'fee']);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
-import { receiptAt } from '../../src/ui/causes/receipt.ts';
+import { advanceTo, runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
+import { bankReceiptAt } from '../../src/ui/causes/receipt.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
-import { kindsFor } from '../../src/ui/subjects/kinds.ts';
+import { traceKindsFor } from '../../src/ui/subjects/kinds.ts';
 import { startEngine } from './broken.ts';
 
 /** `broken-rules.test.ts` has the receipts of the rules' own stories. */
@@ -12,19 +12,19 @@ import { startEngine } from './broken.ts';
 describe('"Now break it"', () => {
   test('a single run has a receipt after its disaster, and none before', async () => {
     const engine = startEngine();
-    await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, kindsFor({ is: 'accounts' }));
+    await engine.load(must(libraryDoc('dr-undo'), 'the story'), null, traceKindsFor({ is: 'accounts' }));
     const receiptBefore = async (before: number) => {
       await advanceTo(engine, before);
       const { frame } = await engine.seek(before, Infinity);
       const filter = {
         before,
         limit: 8_000,
-        kinds: kindsFor({ is: 'accounts' }),
+        kinds: traceKindsFor({ is: 'accounts' }),
         region: null,
         process: null,
         text: '',
       };
-      return receiptAt(frame, (await engine.trace(filter)).records);
+      return bankReceiptAt(frame, (await engine.trace(filter)).records);
     };
     expect(await receiptBefore(5_000_000)).toBeNull();
     expect(await receiptBefore(7_000_000)).toMatchObject({
@@ -36,7 +36,10 @@ describe('"Now break it"', () => {
 
   test('a wrong sum has its receipt where there are two banks', async () => {
     const rule = must(ruleById('R-BDR-SOURCE'), 'the rule');
-    const both = await runBoth(startEngine, rule, { ...must(libraryDoc(rule.story), 'the story'), seed: 1 });
+    const both = await runWithAndWithout(startEngine, rule, {
+      ...must(libraryDoc(rule.story), 'the story'),
+      seed: 1,
+    });
     expect(both).toMatchObject({
       value: { receipt: { told: { label: 'firstSum' }, holds: false } },
     });

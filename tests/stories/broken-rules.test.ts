@@ -3,15 +3,15 @@ import { env } from 'node:process';
 import { afterEach, describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import type { Fork } from '../../src/model/fork.ts';
-import type { Difference } from '../../src/model/history.ts';
+import type { RuleDifference } from '../../src/model/history.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { BREAKABLE_RULES } from '../../src/scenario/rules/index.ts';
-import { misorderedIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
-import type { Both } from '../../src/ui/breaking/run-both.ts';
+import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
+import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { receiptOf } from '../../src/ui/causes/receipt.ts';
-import type { Question } from '../../src/ui/causes/receipt.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import type { ReceiptQuery } from '../../src/ui/causes/receipt.ts';
+import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './broken.ts';
 import { RECORDED } from './cards.ts';
@@ -51,7 +51,7 @@ const SAMPLE = [
   'R-TXN-PRIMARY-FIRST',
 ];
 
-const results = new Map<string, Promise<{ both: Both; fork: Fork }>>();
+const results = new Map<string, Promise<{ both: BreakResult; fork: Fork }>>();
 
 function explained(rule: string) {
   const result = results.get(rule) ?? bothOf(rule).then(async (both) => ({ both, fork: await forkOf(both) }));
@@ -64,7 +64,7 @@ async function raceOf(rule: string) {
   return { both, fork, history: must(fork.history, 'a history') };
 }
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test('the sample, the races and the records name only rules that have a story', () => {
   expect(BREAKABLE_RULES.map(({ id }) => id)).toEqual(
@@ -127,7 +127,7 @@ test('a receipt to which nothing has answered is neither right nor wrong', async
   const engine = startEngine();
   await engine.load(must(libraryDoc('txn-bank'), 'the story'), null, []);
   const { frame } = await engine.seek(0, Infinity);
-  const questions: Question[] = [
+  const questions: ReceiptQuery[] = [
     { is: 'read', key: 'a', client: 'client-1', since: 0, written: null },
     { is: 'swap', key: 'a', at: 0 },
     { is: 'sum', at: 0 },
@@ -149,8 +149,8 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
     'store-1 cdc.resolved',
     'capture-a changefeed.checkpoint',
   ]);
-  expect(misorderedIn(fork)?.join()).toMatch(/^3\s298 · 202,3\s498 · 1$/);
-  expect(tellFork(fork, both).later).toContain('48 keys differ');
+  expect(misorderedValuesIn(fork)?.join()).toMatch(/^3\s298 · 202,3\s498 · 1$/);
+  expect(describeFork(fork, both).later).toContain('48 keys differ');
 });
 
 test.each(['R-READ-EPOCH-RECHECK', 'R-VOTE-AFTER-PERSIST'])(
@@ -192,7 +192,7 @@ test('the judge notices a false claim about the run with the rule', async () => 
   const { both, fork, history } = await raceOf('R-LEASE-SUSPECT-EARLY');
   const lease = history.bars.findIndex(({ state }) => state === 'lease');
   const [event] = must(fork.cards.at(-1), 'the last card').events;
-  const differences: Difference[] = [
+  const differences: RuleDifference[] = [
     { is: 'end', bar: lease, at: fork.origin.at - 7 },
     { is: 'event', lane: 'client-1', at: fork.origin.at, event: must(event, 'the stale read') },
     {

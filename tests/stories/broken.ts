@@ -3,10 +3,10 @@ import { engineOf } from '../../src/engine/testing.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { moment, tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { formatSeconds, describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
 import { headlineOf } from '../../src/ui/breaking/headline.ts';
-import { runBoth, type Both } from '../../src/ui/breaking/run-both.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
+import { runWithAndWithout, type BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 
@@ -16,15 +16,19 @@ export const startEngine = () =>
   });
 
 /** What breaks without a rule, by default in its story. For null, the rule is to be found. */
-export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise<Both> {
+export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise<BreakResult> {
   const rule = id === null ? null : must(ruleById(id), 'the rule');
-  const both = await runBoth(startEngine, rule, scenario ?? must(libraryDoc(rule?.story ?? ''), 'the story'));
+  const both = await runWithAndWithout(
+    startEngine,
+    rule,
+    scenario ?? must(libraryDoc(rule?.story ?? ''), 'the story'),
+  );
   if (!both.ok) throw new Error(both.error);
   return must(both.value, 'the damage');
 }
 
 /** In the smallest portions, as no result may depend on them. */
-export async function forkOf({ scenario, rule, damage: harm, violations }: Both): Promise<Fork> {
+export async function forkOf({ scenario, rule, damage: harm, violations }: BreakResult): Promise<Fork> {
   const engine = startEngine();
   for (;;) {
     const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, harm, violations }, 0);
@@ -33,12 +37,12 @@ export async function forkOf({ scenario, rule, damage: harm, violations }: Both)
 }
 
 /** What the screen says, line by line. A star marks the rule's step. */
-export function explanationOf(both: Both, fork: Fork): string[] {
-  const { cards, needs, origin } = tellFork(fork, both);
+export function explanationOf(both: BreakResult, fork: Fork): string[] {
+  const { cards, needs, origin } = describeFork(fork, both);
   return [
-    plainOf(headlineOf(both, fork)),
+    stripMarkup(headlineOf(both, fork)),
     ...cards.map(({ at, text, lapse, isStep }) =>
-      [moment(at), text, isStep ? `* ${lapse}` : ''].filter(Boolean).join(' '),
+      [formatSeconds(at), text, isStep ? `* ${lapse}` : ''].filter(Boolean).join(' '),
     ),
     ...[...needs.named, ...needs.folded].map((command) => `needs: ${command}`),
     `harm: ${origin}`,

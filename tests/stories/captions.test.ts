@@ -3,14 +3,14 @@ import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { RULES, withRule } from '../../src/scenario/rules/index.ts';
-import { holdsUntil } from '../../src/ui/narration/script.ts';
+import { captionsValidUntil } from '../../src/ui/narration/script.ts';
 
 const stories = libraryList().map(({ id }) => must(libraryDoc(id), 'a story'));
 
 describe('what a story tells fits the run that stands on the page', () => {
   test('with all that was written for it where nothing was changed', () => {
     for (const scenario of stories)
-      expect(holdsUntil(scenario, scenario, scenario.commands), scenario.id).toBe(Infinity);
+      expect(captionsValidUntil(scenario, scenario, scenario.commands), scenario.id).toBe(Infinity);
   });
 
   test('without a rule only the beginning is told, and there both runs are the same', () => {
@@ -19,7 +19,7 @@ describe('what a story tells fits the run that stands on the page', () => {
       if (scenario === null) continue;
       const rules = withRule(scenario.rules, id, false);
       if (JSON.stringify(rules) === JSON.stringify(scenario.rules)) continue;
-      expect(holdsUntil(scenario, { ...scenario, rules }, scenario.commands)).toBeLessThanOrEqual(0);
+      expect(captionsValidUntil(scenario, { ...scenario, rules }, scenario.commands)).toBeLessThanOrEqual(0);
       // What a beginning speaks of: which Regions there are, where, and who leads them.
       const [whole, without] = [scenario, { ...scenario, rules }].map((each) => {
         const engine = engineOf({ ...each, stopOnViolation: false }, false);

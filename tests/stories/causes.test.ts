@@ -4,8 +4,8 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { StoryId } from '../../src/scenario/library/catalogue.ts';
-import { countOf } from '../../src/ui/causes/count.ts';
-import { holdOf } from '../../src/ui/causes/line.ts';
+import { quorumMarkOf } from '../../src/ui/causes/count.ts';
+import { causeLineOf } from '../../src/ui/causes/line.ts';
 import { notesOf } from '../../src/ui/causes/notes.ts';
 import { cellsOf } from './cells.ts';
 
@@ -29,7 +29,9 @@ test('a split vote is two counts that both fall short', () => {
     ({ what, ended }) => what === 'vote' && ended === null,
   );
   expect(
-    rounds.map((round) => countOf(round, round.term, '').dots).sort((a, b) => (a.join() < b.join() ? -1 : 1)),
+    rounds
+      .map((round) => quorumMarkOf(round, round.term, '').dots)
+      .sort((a, b) => (a.join() < b.join() ? -1 : 1)),
   ).toEqual([[['none', 'no', 'yes']], [['none', 'yes', 'no']]]);
 });
 
@@ -52,7 +54,7 @@ test.each([
 ] as const)('in %s the Line ends at the former leader', (id, seconds) => {
   const frame = frameOf(id, seconds);
   const cause = must(frame.outcome.delivery[0]?.cause, 'a cause');
-  expect(holdOf(frame, cause).ends).toContain('store-1');
+  expect(causeLineOf(frame, cause).ends).toContain('store-1');
 });
 
 test.each([

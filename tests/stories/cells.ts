@@ -1,17 +1,17 @@
 import type { Frame } from '../../src/model/frame.ts';
-import { spokenMark } from '../../src/ui/causes/cell-mark.tsx';
-import { cellMarkOf, locksThatHold } from '../../src/ui/causes/cells.ts';
+import { describeMark } from '../../src/ui/causes/cell-mark.tsx';
+import { cellMarkOf, blockingLocks } from '../../src/ui/causes/cells.ts';
 
 /** What the cells of running stores say, by replica. */
 export function cellsOf(frame: Frame): Record<string, string> {
-  const locks = locksThatHold(frame);
+  const locks = blockingLocks(frame);
   const running = frame.stores.filter(({ health, cluster }) => health === 'up' && cluster === 'upstream');
   return Object.fromEntries(
     frame.peers
       .filter(({ store }) => running.some(({ id }) => id === store))
       .flatMap((peer) => {
         const mark = cellMarkOf(frame, peer, peer.role, locks);
-        return mark === null ? [] : [[`${peer.region}@${peer.store}`, spokenMark(mark)]];
+        return mark === null ? [] : [[`${peer.region}@${peer.store}`, describeMark(mark)]];
       }),
   );
 }

@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withChanges } from '../../src/scenario/document/variant.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
-import { exampleFor } from '../../src/ui/compare/example.ts';
+import { exampleVariantFor } from '../../src/ui/compare/example.ts';
 import { runExample } from '../../src/ui/panels/console-example.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
 import { readGolden } from '../goldens.ts';
@@ -20,12 +20,12 @@ const SHORTEST_FIRST = STORIES.toSorted((a, b) => readGolden(a).events - readGol
 function kindOf(id: string): string {
   const { workload, cluster } = docOf(id);
   const load = workload.some(({ kind }) => kind === 'bank') ? 'bank' : workload.length > 0;
-  return [load, cluster.captures.length > 0, exampleFor(docOf(id)).changes.off.length].join();
+  return [load, cluster.captures.length > 0, exampleVariantFor(docOf(id)).changes.off.length].join();
 }
 
 describe('the example of Compare', () => {
   async function effectsIn(a: ScenarioDoc) {
-    const { changes, until } = exampleFor(a);
+    const { changes, until } = exampleVariantFor(a);
     const b = valueOf(withChanges(a, changes));
     return valueOf(await compareRuns(startEngine, { a, b }, until, () => undefined)).effects;
   }
@@ -35,7 +35,7 @@ describe('the example of Compare', () => {
     async (id) => {
       const worse = (await effectsIn(docOf(id))).filter(({ a, b }) => b > a).map(({ figure }) => figure);
       expect(worse).not.toEqual([]);
-      if (exampleFor(docOf(id)).changes.off.length > 0) expect(worse).toContain('violation');
+      if (exampleVariantFor(docOf(id)).changes.off.length > 0) expect(worse).toContain('violation');
     },
     180_000,
   );
@@ -48,7 +48,7 @@ describe('the example of Compare', () => {
   });
 
   test('does not rely on the race of a story that was edited', () => {
-    expect(exampleFor({ ...story, commands: [] }).changes).toMatchObject({
+    expect(exampleVariantFor({ ...story, commands: [] }).changes).toMatchObject({
       off: [],
       set: [expect.any(String)],
     });

@@ -4,16 +4,16 @@ import { samePlain } from '../../src/base/same.ts';
 import { isSameFailure } from '../../src/engine/fork/same-failure.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { endsOf } from '../../src/hunt/healing.ts';
+import { faultEndsOf } from '../../src/hunt/healing.ts';
 import type { RunRules } from '../../src/model/config.ts';
-import { GRACE_US, type Fork } from '../../src/model/fork.ts';
+import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { isContinuation } from '../../src/scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { misorderedIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
-import type { Both } from '../../src/ui/breaking/run-both.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
+import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { RECORDED } from './cards.ts';
 import { RACES } from './races.ts';
 
@@ -53,7 +53,7 @@ function expectInOrder(cards: Fork['cards'], records: readonly TraceRecord[]): v
   expect(moments).toEqual(moments.toSorted((a, b) => a - b));
 }
 
-export async function expectTrueCards(rule: string, both: Both, fork: Fork): Promise<void> {
+export async function expectTrueCards(rule: string, both: BreakResult, fork: Fork): Promise<void> {
   const { cards, origin, arrows } = fork;
   expect(cards.length).toBeGreaterThanOrEqual(2);
   expect(cards.length).toBeLessThanOrEqual(6);
@@ -69,21 +69,21 @@ export async function expectTrueCards(rule: string, both: Both, fork: Fork): Pro
     expect(messages.at(-1)?.at).toBeLessThanOrEqual(cards[to]?.at ?? 0);
   }
   for (const language of ['zh', 'en'] as const) {
-    await speak(language);
-    const told = tellFork(fork, both);
+    await loadLanguage(language);
+    const told = describeFork(fork, both);
     const text = [
       ...[...told.cards, ...told.instead].map((card) => card.text + card.lapse),
       told.origin,
       told.later,
     ].join('\n');
     expect(text).not.toMatch(/undefined|NaN|\d{10}|\b(cdc|etcd|raft|raw|kv|txn)\.[a-z]/);
-    for (const value of misorderedIn(fork) ?? []) expect(text).toContain(value);
+    for (const value of misorderedValuesIn(fork) ?? []) expect(text).toContain(value);
   }
 }
 
 /** Runs only the commands that an explanation names, with the healings of their faults, unless that is the run itself. */
-export function expectNamedToFail({ scenario }: Both, { needs, origin }: Fork): void {
-  const healings = endsOf(scenario.commands).filter((_, i) => needs.all.includes(i));
+export function expectNamedToFail({ scenario }: BreakResult, { needs, origin }: Fork): void {
+  const healings = faultEndsOf(scenario.commands).filter((_, i) => needs.all.includes(i));
   const commands = scenario.commands.filter(
     (each, i) => needs.all.includes(i) || healings.includes(each) || isContinuation(each),
   );
@@ -91,11 +91,12 @@ export function expectNamedToFail({ scenario }: Both, { needs, origin }: Fork): 
   // Without its later commands, a run may come to rest before the harm.
   const engine = engineOf({ ...scenario, commands, stopWhenDrained: false }, false);
   const fails = () => engine.violations.some((each) => isSameFailure(each, origin, commands));
-  for (let at = origin.at; at <= origin.at + GRACE_US && !fails(); at += GRACE_US / 10) engine.advance(at);
+  for (let at = origin.at; at <= origin.at + VIOLATION_GRACE_US && !fails(); at += VIOLATION_GRACE_US / 10)
+    engine.advance(at);
   expect(fails(), JSON.stringify(commands)).toBe(true);
 }
 
-export function expectStepToDecide(rule: string, { scenario }: Both, fork: Fork): void {
+export function expectStepToDecide(rule: string, { scenario }: BreakResult, fork: Fork): void {
   const { cards, origin, instead, ending } = fork;
   const { at } = must(
     cards.find(({ isStep }) => isStep),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CONCERNS } from '../../src/engine/fork/concerns.ts';
+import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/concerns.ts';
 import { variantOf } from '../../src/engine/recovery/testing.ts';
 import { GUARDED_RULES } from '../../src/scenario/rules/index.ts';
 import { forkEn } from '../../src/ui/strings/en/fork/index.ts';
@@ -21,5 +21,5 @@ test('a visitor’s own run has a step, also for a rule without a story', async 
 test('every guarded rule has its clause in both languages, and concerns name only rules', () => {
   const ids = GUARDED_RULES.map(({ id }) => id).sort();
   for (const { lapses } of [forkEn, forkZh]) expect(Object.keys(lapses).sort()).toEqual(ids);
-  expect(ids).toEqual(expect.arrayContaining(Object.keys(CONCERNS)));
+  expect(ids).toEqual(expect.arrayContaining(Object.keys(EVENT_KINDS_BY_RULE)));
 });

@@ -3,8 +3,8 @@ import { samePlain } from '../../src/base/same.ts';
 import { startRun } from '../../src/engine/run/start.ts';
 import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
 import type { RunRules } from '../../src/model/config.ts';
-import { GRACE_US, type Fork } from '../../src/model/fork.ts';
-import type { Bar, BarOf, Difference, History, StateId } from '../../src/model/history.ts';
+import { VIOLATION_GRACE_US, type Fork } from '../../src/model/fork.ts';
+import type { StateBar, StateBarOf, RuleDifference, RaceHistory, StateId } from '../../src/model/history.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -58,7 +58,7 @@ interface Observed {
 /** Runs a document up to `end`. With `rule`, that is switched on at `onFrom`. */
 function observe(
   scenario: ScenarioDoc,
-  { bars }: History,
+  { bars }: RaceHistory,
   end: SimTime,
   rule = '',
   onFrom = Infinity,
@@ -102,7 +102,7 @@ function subjectOf({ by, event }: TraceRecord): unknown {
   return event.kind === 'etcd.lease-expired' ? event.owner : (fieldsOf(event)['process'] ?? by);
 }
 
-function isEndOf(bar: Exclude<Bar, BarOf<'lease'>>, record: TraceRecord): boolean {
+function isEndOf(bar: Exclude<StateBar, StateBarOf<'lease'>>, record: TraceRecord): boolean {
   const [own, other] = [fieldsOf(bar.event), fieldsOf(record.event)];
   const agrees = (field: string) => !(field in own && field in other) || own[field] === other[field];
   const { kind } = record.event;
@@ -124,7 +124,11 @@ function isEndOf(bar: Exclude<Bar, BarOf<'lease'>>, record: TraceRecord): boolea
   );
 }
 
-function falseInBar(bar: Exclude<Bar, BarOf<'lease'>>, { records }: Observed, end: SimTime): string | null {
+function falseInBar(
+  bar: Exclude<StateBar, StateBarOf<'lease'>>,
+  { records }: Observed,
+  end: SimTime,
+): string | null {
   const isLoss = (record: TraceRecord) => [CRASH, 'txn.locks-lost'].includes(record.event.kind);
   const first = records.find(
     (record) =>
@@ -143,7 +147,7 @@ function falseInBar(bar: Exclude<Bar, BarOf<'lease'>>, { records }: Observed, en
 }
 
 function falseInLease(
-  { lane, event, from, to }: BarOf<'lease'>,
+  { lane, event, from, to }: StateBarOf<'lease'>,
   { leases }: Observed,
   end: SimTime,
 ): string | null {
@@ -154,11 +158,11 @@ function falseInLease(
   return holds(from - 1) || (to !== null && holds(to)) ? 'is too short' : null;
 }
 
-const falseIn = (bar: Bar, seen: Observed, end: SimTime) =>
+const falseIn = (bar: StateBar, seen: Observed, end: SimTime) =>
   bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
 
 /** What a store does as a leader, or by its lease, lies on such a bar if it has any. */
-function uncovered({ bars }: History, { records }: Observed, end: SimTime): string[] {
+function uncovered({ bars }: RaceHistory, { records }: Observed, end: SimTime): string[] {
   const since = Math.min(...bars.map(({ from }) => from).filter((from) => from > 0));
   return records.flatMap(({ at, by, event }) => {
     const state = { 'raft.lease-read': 'lease', 'raw.proposed': 'leads' }[event.kind as string];
@@ -173,7 +177,7 @@ function uncovered({ bars }: History, { records }: Observed, end: SimTime): stri
 }
 
 /** Whatever a history shows that its run, up to the harm at `end`, does not have. */
-export function falsehoodsIn(scenario: ScenarioDoc, history: History, end: SimTime): string[] {
+export function falsehoodsIn(scenario: ScenarioDoc, history: RaceHistory, end: SimTime): string[] {
   const seen = observe(scenario, history, end);
   const bars = history.bars.flatMap((bar) => {
     const wrong = falseIn(bar, seen, end);
@@ -201,7 +205,7 @@ export function falsehoodsIn(scenario: ScenarioDoc, history: History, end: SimTi
 /** These fields depend on the timing, so they may differ in the same event of another run. */
 const INCIDENTAL = ['index', 'digest', 'request', 'requestId', 'requestIds', 'regions', 'count'];
 
-function beginsAgain(bar: Bar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
+function beginsAgain(bar: StateBar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
   const isInside = ({ at }: { readonly at: SimTime }) => from <= at && at <= to;
   if (bar.state === 'lease')
     return must(leases.get(`${bar.lane} ${bar.event.region}`), 'the leases').some(
@@ -219,16 +223,16 @@ export function falseDifferencesIn(
   scenario: ScenarioDoc,
   rule: string,
   { cards, origin }: Fork,
-  history: History,
-): Difference[] {
+  history: RaceHistory,
+): RuleDifference[] {
   if (history.differences.length === 0) return [];
   const stepAt = must(
     cards.find(({ isStep }) => isStep),
     'the step',
   ).at;
-  const end = origin.at + GRACE_US;
+  const end = origin.at + VIOLATION_GRACE_US;
   const saved = observe(scenario, history, end, rule, stepAt);
-  const holds = (each: Difference): boolean => {
+  const holds = (each: RuleDifference): boolean => {
     if (each.is === 'event')
       return saved.records.some(
         ({ at, event }) => at === each.at && at >= stepAt && samePlain(event, each.event),

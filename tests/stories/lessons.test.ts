@@ -4,7 +4,7 @@ import { engineOf } from '../../src/engine/testing.ts';
 import { QUESTIONS } from '../../src/scenario/library/lessons/questions.ts';
 import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
 import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { closedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
+import { lessonClosedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { labelsOf } from '../../src/scenario/library/lessons/switches.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 import { engineOf as coreOf } from '../figures/moment.ts';
@@ -69,5 +69,5 @@ test('a caption that began before a lesson’s last stop gets its whole reading 
   const run = must(stepRun(result), 'a step');
   const engine = engineOf(run, false);
   engine.advance(run.untilUs);
-  expect(await hurriedCaptions(engine, closedAt(lessonOf(run, stepAt(result)), Infinity))).toEqual([]);
+  expect(await hurriedCaptions(engine, lessonClosedAt(lessonOf(run, stepAt(result)), Infinity))).toEqual([]);
 });

@@ -2,28 +2,30 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { createEngine } from '../../src/engine/index.ts';
-import { lighter, loadedUntil, storyOf } from '../../src/engine/testing.ts';
+import { withLighterLoad, loadedUntil, storyOf } from '../../src/engine/testing.ts';
 import { drawRace } from '../../src/hunt/draw/race.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { kindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
+import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureOf } from '../../src/ui/subjects/picture.ts';
 import type { Picture, PictureOf } from '../../src/ui/subjects/picture.ts';
 import { canWrite } from '../../src/ui/subjects/spans.ts';
-import { recordsFor } from '../../src/ui/subjects/subject.ts';
+import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 
 /** Each picture is compared with what the engine counts in another way. */
 
 /** Gives the picture of one run at any second, in their order. */
 function picturesOf<Is extends Picture['is']>(is: Is, story: string, change: Partial<ScenarioDoc> = {}) {
   const scenario = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
-  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
+  const built = createEngine(scenario, { history: true, keptKinds: traceKindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
   const subject = subjectFor(scenario);
   return async (seconds: number) => {
     engine.advance(seconds * 1e6, Infinity, true);
-    const records = await recordsFor(subject, engine.at, (filter) => Promise.resolve(engine.trace(filter)));
+    const records = await fetchSubjectRecords(subject, engine.at, (filter) =>
+      Promise.resolve(engine.trace(filter)),
+    );
     const picture = pictureOf(subject, engine.frame(), records);
     expect(picture.is).toBe(is);
     return { picture: picture as PictureOf<Is>, engine };
@@ -57,7 +59,12 @@ test('a new leader jumps out of the past, and without its rule it stays there', 
 });
 
 test('the duplicates in the files are the lines that they have in common', async () => {
-  const { picture, engine } = await pictured('sink', 'storage-sink', 12, lighter(storyOf('storage-sink'), 5));
+  const { picture, engine } = await pictured(
+    'sink',
+    'storage-sink',
+    12,
+    withLighterLoad(storyOf('storage-sink'), 5),
+  );
   const lines = engine
     .written()
     .filter(({ path }) => path.endsWith('.csv'))

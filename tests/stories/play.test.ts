@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { waitsOf } from '../../src/model/cause.ts';
-import { tellOutcome } from '../../src/model/tell-outcome.ts';
+import { describeOutcome } from '../../src/model/tell-outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { english } from '../../src/model/words/index.ts';
-import { put } from '../../src/model/words/statement.ts';
-import { CATALOGUE, rowOf } from '../../src/scenario/library/catalogue.ts';
+import { formatStatement } from '../../src/model/words/statement.ts';
+import { CATALOGUE, storyRowOf } from '../../src/scenario/library/catalogue.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, writeGolden } from '../goldens.ts';
 import { hurriedCaptions } from './standing.ts';
 
@@ -90,10 +90,10 @@ function expectEveryCaptionTold(engine: Engine): void {
 /** It ends ok, unless its row in the catalogue says why not. */
 function expectResultOfItsRow(engine: Engine): void {
   const { outcome } = engine.report();
-  const told = tellOutcome(outcome).map((sentence) => put(sentence, english));
+  const told = describeOutcome(outcome).map((sentence) => formatStatement(sentence, english));
   expect(engine.violations).toEqual([]);
   expect(outcome.result, told.join(' ')).toBe(
-    rowOf(engine.doc.id)?.degradedBy === undefined ? 'ok' : 'degraded',
+    storyRowOf(engine.doc.id)?.degradedBy === undefined ? 'ok' : 'degraded',
   );
   expect(engine.frame().outcome).toEqual(outcome);
 }

@@ -3,15 +3,15 @@ import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { physicalMs } from '../../src/model/ts.ts';
-import { otherReplication } from '../../src/scenario/document/baselines.ts';
-import { inOrder } from '../../src/scenario/document/commands.ts';
+import { withOtherReplicationMode } from '../../src/scenario/document/baselines.ts';
+import { sortCommands } from '../../src/scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { QUESTIONS, type Question, type QuestionId } from '../../src/scenario/library/lessons/questions.ts';
 import { questionAt, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
 import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
 import { firstTrue } from '../../src/ui/base/first-true.ts';
-import { askingStop, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
+import { questionStopIndex, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { accountsAt } from '../../src/ui/subjects/accounts.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { Trace } from './answers/oracle.ts';
@@ -39,7 +39,11 @@ function play(id: QuestionId, change: Change = (run) => run) {
     engine.advance(must(stopsOf(lesson).at(stop), 'a stop').at);
     return engine.frame();
   };
-  const [asked, shown, last] = [frameAt(askingStop(lesson)), frameAt(askingStop(lesson) + 1), frameAt(-1)];
+  const [asked, shown, last] = [
+    frameAt(questionStopIndex(lesson)),
+    frameAt(questionStopIndex(lesson) + 1),
+    frameAt(-1),
+  ];
   const puts = trace.all('client.acked').filter(({ op }) => op === 'put');
   return { run: engine.doc, trace, records, puts, asked, shown, last };
 }
@@ -109,7 +113,7 @@ const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = 
     );
   },
   zones({ run, last }) {
-    const [relayed = NaN, direct = NaN] = [last, play('zones', otherReplication).last].map(
+    const [relayed = NaN, direct = NaN] = [last, play('zones', withOtherReplicationMode).last].map(
       ({ outcome }) => outcome.service.latency?.p50Ms,
     );
     const hopMs = run.config.net.intraAzUs / US_PER_MS;
@@ -140,7 +144,7 @@ describe.each(Object.keys(QUESTIONS) as QuestionId[])('the question on %s', (id)
 
   test('is not answered by the stops before it', () => {
     const lesson = lessonWith(question);
-    const before = lesson.stops.slice(0, askingStop(lesson) + 1).map(({ caption }) => caption);
+    const before = lesson.stops.slice(0, questionStopIndex(lesson) + 1).map(({ caption }) => caption);
     expect(before).not.toEqual([]);
     expect(before.join(' ')).not.toMatch(TELLTALE[id]);
     expect(Object.values(question.options).join(' ')).toMatch(TELLTALE[id]);
@@ -152,7 +156,7 @@ const without =
   (run) => ({ ...run, rules: withRule(run.rules, rule, false) });
 const adding =
   (command: ScenarioCommand): Change =>
-  (run) => ({ ...run, commands: inOrder([...run.commands, command]) });
+  (run) => ({ ...run, commands: sortCommands([...run.commands, command]) });
 const healthy: Change = (run) => ({ ...run, commands: [] });
 
 test.each<[QuestionId, string, Change]>([

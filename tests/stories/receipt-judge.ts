@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
 import { PATHS } from '../../src/scenario/library/path-runs.ts';
 import type { RuleSpec } from '../../src/scenario/rules/index.ts';
-import type { Both } from '../../src/ui/breaking/run-both.ts';
-import { topicOf } from '../../src/ui/causes/receipt.ts';
+import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
+import { receiptTopicOf } from '../../src/ui/causes/receipt.ts';
 import { piecesOf } from '../../src/ui/narration/markup.ts';
-import { damage as english } from '../../src/ui/strings/en/damage.ts';
-import { damage as chinese } from '../../src/ui/strings/zh/page/damage.ts';
+import { violationClause as english } from '../../src/ui/strings/en/damage.ts';
+import { violationClause as chinese } from '../../src/ui/strings/zh/page/damage.ts';
 
 /** Judges the receipt and the headline of "Now break it". */
 
@@ -17,8 +17,8 @@ const taught = new Set(
 );
 
 /** The receipt, compared with what the check counted by itself. */
-function expectTrue({ damage: { says }, receipt, halves }: Both): void {
-  if (receipt === null) return expect(topicOf(says)).toBe('promise');
+function expectTrue({ damage: { says }, receipt, halves }: BreakResult): void {
+  if (receipt === null) return expect(receiptTopicOf(says)).toBe('promise');
   expect(receipt.holds).toBe(false);
   if (receipt.form === 'rows') {
     if (says[0] === 'downstream-equality.differs') expect(receipt.differing).toBe(says[1]);
@@ -48,14 +48,14 @@ function expectTrue({ damage: { says }, receipt, halves }: Both): void {
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-export function expectHarmTold(rule: RuleSpec, found: Both): void {
+export function expectHarmTold(rule: RuleSpec, found: BreakResult): void {
   const { halves, receipt } = found;
   if (halves !== null && receipt !== null) {
     expect(halves.safe.receipt?.holds).toBe(true);
     expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
   }
   if (taught.has(rule.id))
-    expect([topicOf(found.damage.says) === 'promise', halves === null]).toEqual([false, false]);
+    expect([receiptTopicOf(found.damage.says) === 'promise', halves === null]).toEqual([false, false]);
   // Settings that belong to a fault of the real system break more than what the rule guards.
   if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
   expectTrue(found);

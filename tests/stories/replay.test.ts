@@ -8,10 +8,10 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
-import { wayBackOf } from '../../src/ui/base/playable.ts';
-import { holdsUntil } from '../../src/ui/narration/script.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
-import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
+import { rewindTargetOf } from '../../src/ui/base/playable.ts';
+import { captionsValidUntil } from '../../src/ui/narration/script.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
+import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 
@@ -78,10 +78,10 @@ function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
     { keeps: 'nothing', continues: 'if-ended' },
   );
   expect(done.ok).toBe(true);
-  const until = holdsUntil(scenario, engine.doc, engine.doc.commands);
+  const until = captionsValidUntil(scenario, engine.doc, engine.doc.commands);
   expect(until).toBe(engine.at);
   engine.advance(Math.min(scenario.untilUs, at + 1_500_000));
-  const { plain } = toldOf(engine, scenario);
+  const { plain } = narrateRun(engine, scenario);
   expect(plain).toMatch(new RegExp(`^You killed store ${victim.id}\\.`));
   // What it says of leaders and of checks is counted again, in the frame and in the report.
   const leaderless = engine
@@ -125,7 +125,7 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
   const { id } = story;
   const nth = CATALOGUE.findIndex((each) => each.id === id);
   engine.advance(story.untilUs);
-  const wayBack = wayBackOf(engine.frame());
+  const wayBack = rewindTargetOf(engine.frame());
   expect(wayBack?.why).toBe(CANNOT_GO_ON.includes(id) ? 'disaster' : undefined);
   if (wayBack !== null) engine.seek(wayBack.to);
   if (NEED_A_WAY_OUT.includes(id)) {
@@ -136,14 +136,14 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
 
   const frame = engine.frame();
   const past = engine.print(frame.at - 1);
-  const actions = verbsOf(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
+  const actions = defaultVerbs(frame, chosenRegion(frame, null, null), null, undefined).flatMap(
     ({ action }) => action ?? [],
   );
   const action = must(actions[nth % actions.length], 'a verb that is possible');
   expect(click(engine, action, { keeps: 'nothing', continues: 'always' })).toEqual({ ok: true, value: null });
-  engine.advance(must(toldOf(engine, story, Infinity).experiment?.closedAt, 'a close'));
+  engine.advance(must(narrateRun(engine, story, Infinity).experiment?.closedAt, 'a close'));
 
-  const { plain, opening, experiment } = toldOf(engine, story);
+  const { plain, opening, experiment } = narrateRun(engine, story);
   expect(opening).toMatch(/^You (split|merged|moved|killed|cut off|reconnected) /);
   expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
   expect(experiment?.pair.without.writes).toBeGreaterThan(0);

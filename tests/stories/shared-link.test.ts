@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
-import { clickIndexes, inOrder, isAddedTo } from '../../src/scenario/document/commands.ts';
+import { addedCommandIndexes, sortCommands, isAddedTo } from '../../src/scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { originalOf } from '../../src/scenario/library/original.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { episodesOf } from '../../src/ui/narration/episode.ts';
-import { tracedFrom } from '../../src/ui/narration/script.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { traceNarrationStart } from '../../src/ui/narration/script.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const SCRIPTED = libraryList()
   .map(({ id }) => must(libraryDoc(id), id))
@@ -19,13 +19,13 @@ const SCRIPTED = libraryList()
 
 function clicked(story: ScenarioDoc): ScenarioDoc {
   const at = Math.min(story.untilUs, (story.commands.at(-1)?.at ?? 0) + 1_000);
-  return { ...story, commands: inOrder([...story.commands, { at, do: 'pause', process: 'client-1' }]) };
+  return { ...story, commands: sortCommands([...story.commands, { at, do: 'pause', process: 'client-1' }]) };
 }
 
 /** What the page of the sender has, and what the page of the reader makes of the link. */
 async function bothSides(opened: ScenarioDoc, sent: ScenarioDoc) {
   const sender = { scenario: sent, original: originalOf(opened) };
-  const clicks = clickIndexes(sent.commands, sender.original);
+  const clicks = addedCommandIndexes(sent.commands, sender.original);
   const link = await encodeLink(sent, { at: null, selection: null, clicks }, null, { release: true });
   const read = link.ok ? await decodeLink(link.value) : link;
   if (!read.ok) throw new Error(`${sent.id}: ${read.error}`);
@@ -37,7 +37,7 @@ async function bothSides(opened: ScenarioDoc, sent: ScenarioDoc) {
 function tellingOf({ original, scenario }: { original: ScenarioDoc; scenario: ScenarioDoc }) {
   const { commands } = scenario;
   return {
-    from: tracedFrom(original, scenario, commands),
+    from: traceNarrationStart(original, scenario, commands),
     episodes: episodesOf(original, scenario, commands),
   };
 }
@@ -102,13 +102,13 @@ test.each([4_600_000, 8_500_000])('a later click does not change the sentence at
   const story = storyOf('a-store-dies');
   const sent = {
     ...story,
-    commands: inOrder([...story.commands, { at: 9_000_000, do: 'splitRegion', region: 4 }]),
+    commands: sortCommands([...story.commands, { at: 9_000_000, do: 'splitRegion', region: 4 }]),
   };
   const { reader } = await bothSides(story, sent);
   const [untouched, read] = [story, reader.scenario].map((scenario) => {
     const engine = engineOf(scenario);
     engine.seek(at);
-    return toldOf(engine, reader.original).plain;
+    return narrateRun(engine, reader.original).plain;
   });
   expect(read).toBe(untouched);
   expect(read).not.toMatch(/^You/);

@@ -3,15 +3,15 @@ import { must } from '../../src/base/assert.ts';
 import type { Result } from '../../src/base/result.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { applyEdit, type Edit } from '../../src/scenario/builder/edits.ts';
-import { ownCopy } from '../../src/scenario/builder/presets.ts';
+import { editableCopy } from '../../src/scenario/builder/presets.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { withSubjectKept } from '../../src/scenario/library/subject-of.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { verbsIn } from '../../src/ui/actions/take-verb.ts';
-import { compose } from '../../src/ui/state/composition.ts';
-import { INITIAL } from '../../src/ui/state/store.ts';
+import { composeStoryView } from '../../src/ui/state/composition.ts';
+import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 import { pictureOf } from '../../src/ui/subjects/picture.ts';
 
 const story = (id: string) => must(libraryDoc(id), id);
@@ -22,11 +22,14 @@ function valueOf<T>(result: Result<T, unknown>): T {
 }
 
 function edited(scenario: ScenarioDoc, edit: Edit): ScenarioDoc {
-  return withSubjectKept(scenario, valueOf(applyEdit(ownCopy(scenario, 'Mine'), edit)));
+  return withSubjectKept(scenario, valueOf(applyEdit(editableCopy(scenario, 'Mine'), edit)));
 }
 
 function stageOf(scenario: ScenarioDoc) {
-  const { subject, own, design, hasLocks, staging } = compose(scenario, null, { ...INITIAL, scenario });
+  const { subject, own, design, hasLocks, staging } = composeStoryView(scenario, null, {
+    ...INITIAL_UI_STATE,
+    scenario,
+  });
   return { subject, own, design, hasLocks, view: staging.view, showsLoad: staging.showsLoad };
 }
 
@@ -64,8 +67,8 @@ function withPausedChangefeed(id: string) {
   engine.advance(4_000_000);
   const frame = engine.frame();
   return (changefeed: string) => {
-    const state = { ...INITIAL, scenario, frame, changefeed };
-    const composed = compose(scenario, frame, state);
+    const state = { ...INITIAL_UI_STATE, scenario, frame, changefeed };
+    const composed = composeStoryView(scenario, frame, state);
     const picture = pictureOf(composed.subject, frame, [], composed.changefeed);
     return { ...composed, picture, verbs: verbsIn(state, undefined).shown };
   };

@@ -1,11 +1,11 @@
 import type { Engine } from '../../src/engine/index.ts';
-import { plainOf } from '../../src/ui/narration/markup.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
-import { playOn } from '../../src/ui/narration/pace.ts';
+import { advancePlayhead } from '../../src/ui/narration/pace.ts';
 import { stopsOf, type Lesson } from '../../src/ui/state/lesson.ts';
-import { INITIAL } from '../../src/ui/state/store.ts';
+import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 import { paceOf } from '../../src/ui/state/story-pace.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import { loadLanguage } from '../../src/ui/strings/index.ts';
 
 /** A slow machine's frame, in which a playhead could jump over a caption. */
 const FRAME_S = 0.2;
@@ -15,9 +15,9 @@ const FRAME_S = 0.2;
  * Returns the captions that go before they can be read.
  */
 export async function hurriedCaptions(engine: Engine, lesson: Lesson | null = null): Promise<string[]> {
-  await speak('zh');
+  await loadLanguage('zh');
   const chinese = hurried(engine, lesson);
-  await speak('en');
+  await loadLanguage('en');
   return [...hurried(engine, lesson), ...chinese];
 }
 
@@ -27,7 +27,7 @@ function hurried(engine: Engine, lesson: Lesson | null): string[] {
   const captions = writtenCaptions(doc, marks, engine.at, Infinity);
   const captionTimes = { at: captions.map(({ at }) => at), reached: Infinity };
   const state = {
-    ...INITIAL,
+    ...INITIAL_UI_STATE,
     scenario: doc,
     rate: doc.rate,
     marks,
@@ -39,13 +39,13 @@ function hurried(engine: Engine, lesson: Lesson | null): string[] {
   const frames: number[] = [];
   for (let now = from; now < (captions.at(-1)?.at ?? 0);) {
     frames.push(captions.findLastIndex(({ at }) => at <= now));
-    now = playOn(paceOf({ ...state, cursor: now }, []), now, FRAME_S * 1e6, doc.rate);
+    now = advancePlayhead(paceOf({ ...state, cursor: now }, []), now, FRAME_S * 1e6, doc.rate);
   }
   return captions.slice(0, -1).flatMap(({ words }, index) => {
     if (lesson !== null && (captions[index + 1]?.at ?? 0) <= from) return [];
     const stands = frames.filter((shown) => shown === index).length * FRAME_S;
     // Twenty letters or ten Chinese characters a second.
-    const needs = Math.max(3, plainOf(words).replaceAll(/\p{Script=Han}/gu, '..').length / 20);
+    const needs = Math.max(3, stripMarkup(words).replaceAll(/\p{Script=Han}/gu, '..').length / 20);
     return stands + 1e-6 < needs ? `${stands} s of ${needs}: ${words}` : [];
   });
 }

@@ -5,15 +5,15 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { rowOf } from '../../src/scenario/library/catalogue.ts';
+import { storyRowOf } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { readRecordings, writeRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
-import type { Recorded } from '../../src/ui/course/gallery/thumbnails.ts';
+import type { StoryRecording } from '../../src/ui/course/gallery/thumbnails.ts';
 import { writtenCaptions } from '../../src/ui/narration/narrate.ts';
-import { isOver, progressOf, watchingUs } from '../../src/ui/narration/reading.ts';
-import { kindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
+import { isStoryOver, progressOf, watchDurationUs } from '../../src/ui/narration/reading.ts';
+import { traceKindsToKeep, subjectFor } from '../../src/ui/subjects/for-story.ts';
 import { pictureOf } from '../../src/ui/subjects/picture.ts';
-import { recordsFor } from '../../src/ui/subjects/subject.ts';
+import { fetchSubjectRecords } from '../../src/ui/subjects/subject.ts';
 
 /** `UPDATE_GOLDEN=1 npx vitest run tests/stories/thumbnails.test.ts` records all stories anew; `STORIES=a,b` with it, only those. */
 const FILE = fileURLToPath(new URL('../../src/ui/course/gallery/thumbnails.json', import.meta.url));
@@ -105,14 +105,14 @@ const MOMENTS: Readonly<Record<string, number>> = {
 };
 const AFTER_CAPTION_US = 300_000;
 
-async function recorded(id: string): Promise<Recorded> {
+async function recorded(id: string): Promise<StoryRecording> {
   const scenario = must(libraryDoc(id), 'a story');
-  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
+  const built = createEngine(scenario, { history: true, keptKinds: traceKindsToKeep(scenario) });
   if (!built.ok) throw new Error(built.error);
   const engine = built.value;
-  while (!engine.ended && !isOver(scenario, progressOf(scenario, engine.marks(), engine.at), engine.at))
+  while (!engine.ended && !isStoryOver(scenario, progressOf(scenario, engine.marks(), engine.at), engine.at))
     engine.advance(engine.at + US_PER_S / 2);
-  const seconds = Math.round(watchingUs(scenario, engine.marks(), engine.at) / US_PER_S);
+  const seconds = Math.round(watchDurationUs(scenario, engine.marks(), engine.at) / US_PER_S);
   const subject = subjectFor(scenario);
   const captions = writtenCaptions(scenario, engine.marks(), engine.at, Infinity);
   // These pictures keep what happened, so they show most at the end.
@@ -122,7 +122,7 @@ async function recorded(id: string): Promise<Recorded> {
     : (captions.at(captions.length > 2 ? -2 : -1)?.at ?? 0) + AFTER_CAPTION_US;
   const at = Math.min(engine.at, Math.round((MOMENTS[id] ?? usual / US_PER_S) * US_PER_S));
   engine.seek(at);
-  const records = await recordsFor(subject, at, (filter) => Promise.resolve(engine.trace(filter)));
+  const records = await fetchSubjectRecords(subject, at, (filter) => Promise.resolve(engine.trace(filter)));
   return { seconds, at, picture: pictureOf(subject, engine.frame(), records) };
 }
 
@@ -138,7 +138,7 @@ test('every story has a thumbnail of its subject', async () => {
       writeRecordings(Object.fromEntries(Object.entries(all).filter(([id]) => stories.includes(id)))),
     );
   }
-  const subjects = new Map(libraryList().map(({ id }) => [id, rowOf(id)?.subject]));
+  const subjects = new Map(libraryList().map(({ id }) => [id, storyRowOf(id)?.subject]));
   expect(new Map(Object.entries(known()).map(([id, { picture }]) => [id, picture.is]))).toEqual(subjects);
 }, 1_200_000);
 

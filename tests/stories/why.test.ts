@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
-import { withAndWithout } from '../../src/scenario/rules/with-and-without.ts';
-import { runBoth } from '../../src/ui/breaking/run-both.ts';
+import { withAndWithoutRule } from '../../src/scenario/rules/with-and-without.ts';
+import { runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { withLightLoad } from '../light.ts';
 import { drawsOf } from '../matrix.ts';
@@ -17,7 +17,7 @@ import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './brok
 
 function own(story: ScenarioDoc, off: readonly string[], script: readonly string[] = []): ScenarioDoc {
   const rules = off.reduce((all, id) => withRule(all, id, false), story.rules);
-  return { ...changed(story, script), id: 'mine', beats: [], rules };
+  return { ...changedScenario(story, script), id: 'mine', beats: [], rules };
 }
 
 async function why(scenario: ScenarioDoc) {
@@ -65,7 +65,7 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   expect(lines[0]).toMatch(/^In this run, /);
   expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
-  expect(await runBoth(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
+  expect(await runWithAndWithout(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
     value: { damage: { check: both.damage.check } },
   });
 }, 120_000);
@@ -103,7 +103,7 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
     untried: 0,
   };
   const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
-  expect(await runBoth(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
+  expect(await runWithAndWithout(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
 });
 
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {
@@ -147,7 +147,7 @@ test.each(
   '$rule is explained the same with a harmless fault, and $other off',
   async ({ rule: id, other, share }) => {
     const rule = must(ruleById(id), 'the rule');
-    const sides = withAndWithout(rule, storyOf(rule.story));
+    const sides = withAndWithoutRule(rule, storyOf(rule.story));
     if (!sides.ok) throw new Error(sides.error);
     const plain = await why(own(sides.value.broken, []));
     const { cards, origin } = plain.fork;

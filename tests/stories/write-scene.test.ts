@@ -5,13 +5,13 @@ import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { PATHS, stepRun } from '../../src/scenario/library/path-runs.ts';
-import { sceneOf, type Moment, type Scene } from '../../src/ui/course/scene/scene.ts';
-import { endWithout } from '../../src/ui/course/scene/without-rule.ts';
+import { sceneOf, type SceneInput, type Scene } from '../../src/ui/course/scene/scene.ts';
+import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
 import { writesAt } from '../../src/ui/course/scene/writes.ts';
-import { slowWrites } from '../../src/ui/narration/slow-writes.ts';
+import { writeSlowMotion } from '../../src/ui/narration/slow-writes.ts';
 import { lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
-import { kindsFor } from '../../src/ui/subjects/kinds.ts';
-import { recordsOf } from '../../src/ui/subjects/subject.ts';
+import { traceKindsFor } from '../../src/ui/subjects/kinds.ts';
+import { fetchRecords } from '../../src/ui/subjects/subject.ts';
 import { Trace } from './answers/oracle.ts';
 import { startEngine } from './broken.ts';
 
@@ -21,10 +21,10 @@ const STORY = must(libraryDoc('one-write'), 'a story');
 function player(run: ScenarioDoc) {
   const [engine, trace] = [engineOf(run), new Trace()];
   engine.onRecord = (record) => trace.add(record);
-  const kinds = kindsFor({ is: 'log', region: 1, line: null });
-  const momentAt = async (now: SimTime): Promise<Moment> => {
+  const kinds = traceKindsFor({ is: 'log', region: 1, line: null });
+  const momentAt = async (now: SimTime): Promise<SceneInput> => {
     engine.advance(now);
-    const records = await recordsOf((filter) => Promise.resolve(engine.trace(filter)), now, kinds, null);
+    const records = await fetchRecords((filter) => Promise.resolve(engine.trace(filter)), now, kinds, null);
     return { frame: engine.frame(), records, commands: run.commands, now };
   };
   return { trace, momentAt };
@@ -66,7 +66,7 @@ test.each([
   expect(put.copies.filter((copy) => typeof copy?.savedUs === 'number')).toHaveLength(counted);
   expect([put.isCommitted, put.answeredUs !== null]).toEqual([isAnswered, isAnswered]);
   // The slow motion lasts until a healthy write is answered.
-  const slow = slowWrites(STORY.commands).find(({ from }) => from === put.at);
+  const slow = writeSlowMotion(STORY.commands).find(({ from }) => from === put.at);
   if (at < 3_000_000) expect(slow?.to).toBeGreaterThan(put.at + (put.answeredUs ?? 0));
 });
 
@@ -97,7 +97,7 @@ describe('a stop draws what its sentence says', () => {
     ['vote-rule', 'ignored ignored missing', 'first', '3>1 1>3 3>2 2>3'],
   ])('%s', async (id, copies, found, arrows) => {
     const { run, stop, showsElection } = stopOf(id);
-    const end = await endWithout(startEngine(), run, must(stop.without, 'a rule'), stop.at);
+    const end = await runToEndWithoutRule(startEngine(), run, must(stop.without, 'a rule'), stop.at);
     const scene = sceneOf(end, showsElection);
     expect(scene.puts.at(-1)?.answeredUs).toBeGreaterThan(0);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);

@@ -6,17 +6,17 @@ import { createEngine, type Engine } from '../../src/engine/index.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { withFigures } from '../../src/scenario/library/lessons/answer.ts';
+import { fillPlaceholders } from '../../src/scenario/library/lessons/answer.ts';
 import {
   actionsOf,
   isPressed,
   labelsOf,
   replayedCommands,
-  upTo,
+  commandsUpTo,
   type Switch,
 } from '../../src/scenario/library/lessons/switches.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { kindsToKeep } from '../../src/ui/subjects/for-story.ts';
+import { traceKindsToKeep } from '../../src/ui/subjects/for-story.ts';
 import { drawsOf } from '../matrix.ts';
 import { ORACLES } from './answers/index.ts';
 import { Trace } from './answers/oracle.ts';
@@ -67,7 +67,7 @@ class Reader {
   private start(run: ScenarioDoc): Engine {
     const built = createEngine(run, { history: true, isOpenEnded: true });
     const engine = must(built.ok ? built.value : null, 'an engine');
-    const kinds = new Set(kindsToKeep(run));
+    const kinds = new Set(traceKindsToKeep(run));
     [this.trace, this.pictured] = [new Trace(), []];
     engine.onRecord = (record) => {
       this.trace.add(record);
@@ -80,11 +80,11 @@ class Reader {
   private look(): void {
     const { engine, trace, turn } = this;
     const { of, sentences } = must(turn.answers, 'answers');
-    const answer = of(engine.frame(), upTo(engine.at, engine.doc.commands), this.pictured);
+    const answer = of(engine.frame(), commandsUpTo(engine.at, engine.doc.commands), this.pictured);
     if (answer === null) return;
     this.seen.add(answer.kind);
     trace.now = engine.at;
-    const sentence = withFigures(sentences[answer.kind] ?? '', answer);
+    const sentence = fillPlaceholders(sentences[answer.kind] ?? '', answer);
     expect(sentence).toMatch(/^[^{*]*\*\*[^{*]+\*\*[^{*]*$/);
     const claims = oracleOf(turn).claims(trace, answer.figures ?? {})[answer.kind];
     expect(must(claims, `the claims of ${answer.kind}`), `${engine.at} µs: ${sentence}`).not.toContain(false);

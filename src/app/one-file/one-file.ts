@@ -7,7 +7,7 @@ const LIST = 'files.json';
  * Bundles the page, its assets and a link's run into one HTML file that opens without a server. SQLite is left out, because it is as large
  * as all the rest. `folder` is the URL of the built files.
  */
-export async function oneFile(link: string, title: string, folder: string): Promise<Blob> {
+export async function bundleAsOneFile(link: string, title: string, folder: string): Promise<Blob> {
   const names = (await (await get(folder + LIST)).json()) as readonly string[];
   const texts = new Map(
     await Promise.all(

@@ -1,7 +1,7 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import { EMPTY, pushed } from '../../base/lists.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from './basis.ts';
+import type { SharedCheckState } from './basis.ts';
 import { ListChunks } from './chunks.ts';
 
 /** A version of a key: the value that the key holds from `ts` on. */
@@ -14,7 +14,7 @@ export interface AckedVersion {
 export const NEVER_WRITTEN: AckedVersion = { ts: 0, value: null };
 
 /** Called with each version of an upstream key when the trace first shows that it took effect. */
-export type Visit = (key: number, version: AckedVersion) => void;
+export type VersionVisitor = (key: number, version: AckedVersion) => void;
 
 /** Tracks, for each upstream key, the newest acknowledged version and the newer versions that took effect but are not acknowledged. */
 export class AckedVersions {
@@ -22,21 +22,21 @@ export class AckedVersions {
 
   private acked = new ListChunks<AckedVersion>();
   /** By key: the versions that took effect after the newest acknowledged one. Few keys have any at a time. */
-  private unacked = new InFlight<number, readonly AckedVersion[]>();
+  private unacked = new InFlightMap<number, readonly AckedVersion[]>();
   /** By request id: the value of each write whose outcome is not known yet. */
-  private begun = new InFlight<number, string | null>();
+  private begun = new InFlightMap<number, string | null>();
 
   /** The number of the last trace record observed. `news` has the versions which that record showed to have taken effect. */
   private newest = -1;
   private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
 
   /** Call with each trace record. Several checks may pass the same record: each gets the same versions, and the work is done once. */
-  observe(record: TraceRecord, basis: Basis, visit: Visit): void {
+  observe(record: TraceRecord, basis: SharedCheckState, visit: VersionVisitor): void {
     if (record.n !== this.newest) this.take(record, basis);
     for (const { key, version } of this.news) visit(key, version);
   }
 
-  private take(record: TraceRecord, { keys, writes }: Basis): void {
+  private take(record: TraceRecord, { keys, writes }: SharedCheckState): void {
     this.newest = record.n;
     this.news = EMPTY;
     writes.observe(record, (write) => {
@@ -72,8 +72,8 @@ export class AckedVersions {
   clone(): AckedVersions {
     const copy = new AckedVersions();
     copy.acked = this.acked.clone();
-    copy.unacked = new InFlight(this.unacked);
-    copy.begun = new InFlight(this.begun);
+    copy.unacked = new InFlightMap(this.unacked);
+    copy.begun = new InFlightMap(this.begun);
     return copy;
   }
 

@@ -3,17 +3,17 @@ import type { TableSpec } from '../../model/catalogue.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
-import type { Precautions } from '../../model/recovery.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { AckedVersions } from './acked-versions.ts';
-import { Choices } from './choices.ts';
+import { Forfeits } from './choices.ts';
 import { EffectiveTxns } from './effective-txns.ts';
 import { EffectiveWrites } from './effective-writes.ts';
 import { KeyTable } from './key-table.ts';
 import { LostWrites } from './lost-writes.ts';
-import { OwedTables } from './owed-tables.ts';
+import { ReplicatedTables } from './owed-tables.ts';
 import { PeerLogs } from './peer-log.ts';
-import { RegionRows } from './region-rows.ts';
+import { RegionStateTable } from './region-rows.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
 import { TXN } from '../../model/settings/txn.ts';
 
@@ -21,7 +21,7 @@ import { TXN } from '../../model/settings/txn.ts';
 const WATCHDOG_US = 33 * US_PER_S;
 
 /** A changefeed as the scenario document defines it. Its keys are user keys, not encoded keys. */
-export interface PlannedChangefeed extends Precautions {
+export interface PlannedChangefeed extends DisasterRecoverySpec {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
@@ -31,11 +31,11 @@ export interface PlannedChangefeed extends Precautions {
   readonly splitKeys?: readonly string[];
 }
 
-export function changefeedHolds(
+export function changefeedCovers(
   { id, startKey, endKey }: PlannedChangefeed,
   key: string,
   ts: number,
-  owed: OwedTables,
+  owed: ReplicatedTables,
 ): boolean {
   return (
     owed.row(id, key, ts) ??
@@ -45,19 +45,19 @@ export function changefeedHolds(
 }
 
 /** The state that all checks of one run share, so that it is derived from the trace only once. */
-export class Basis {
+export class SharedCheckState {
   /** How long a capture may take to resolve an expired lock that holds back a resolved ts. */
   readonly watchdogUs: number;
   /** Numbers the user keys. The table only grows and a key keeps its number, so clones share it. */
   readonly keys: KeyTable;
-  readonly rows: RegionRows;
+  readonly rows: RegionStateTable;
   readonly writes: EffectiveWrites;
   readonly txns: EffectiveTxns;
   readonly logs: PeerLogs;
   readonly acked: AckedVersions;
-  readonly choices: Choices;
+  readonly choices: Forfeits;
   readonly lost: LostWrites;
-  readonly owed: OwedTables;
+  readonly owed: ReplicatedTables;
   /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
   readonly hasPoints: boolean;
   /** The greatest staleness that the document gives a reader; null without readers. */
@@ -75,20 +75,20 @@ export class Basis {
     readonly electionUs = 0,
     /** The tables that the run begins with. */
     catalogue = ACCOUNTS_ONLY,
-    from?: Basis,
+    from?: SharedCheckState,
   ) {
     this.watchdogUs = watchdogUs;
     this.hasPoints = hasPoints;
     if (from === undefined) {
       this.keys = new KeyTable();
-      this.rows = new RegionRows();
+      this.rows = new RegionStateTable();
       this.writes = new EffectiveWrites(this.rows, catalogue);
       this.txns = new EffectiveTxns(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.choices = new Choices(changefeeds.flatMap(({ sink }) => sink ?? []));
+      this.choices = new Forfeits(changefeeds.flatMap(({ sink }) => sink ?? []));
       this.lost = new LostWrites(this);
-      this.owed = new OwedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
+      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
       return;
     }
     this.stalenessUs = from.stalenessUs;
@@ -113,14 +113,20 @@ export class Basis {
     tables?: readonly TableSpec[],
     stalenessUs: number | null = null,
     longestRoundTripUs = 0,
-  ): Basis {
+  ): SharedCheckState {
     const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
     const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
     const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
     );
-    const basis = new Basis(watchdogUs, hasPoints, changefeeds, raft.electionTicks * raft.tickUs, catalogue);
+    const basis = new SharedCheckState(
+      watchdogUs,
+      hasPoints,
+      changefeeds,
+      raft.electionTicks * raft.tickUs,
+      catalogue,
+    );
     basis.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
     basis.stalenessUs = stalenessUs;
     basis.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
@@ -132,8 +138,8 @@ export class Basis {
     return this.changefeeds.some(({ bdrMode }) => bdrMode === true);
   }
 
-  clone(): Basis {
-    return new Basis(
+  clone(): SharedCheckState {
+    return new SharedCheckState(
       this.watchdogUs,
       this.hasPoints,
       this.changefeeds,

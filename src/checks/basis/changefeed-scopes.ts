@@ -2,12 +2,12 @@ import { isJobChangefeed } from '../../model/catalogue.ts';
 import type { ChangefeedId, ClusterName } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { hullOf, rangeContains, rangeCovers } from '../../model/region.ts';
+import { coveringRange, rangeContains, rangeCovers } from '../../model/region.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
-import type { OwedTables } from './owed-tables.ts';
+import type { ReplicatedTables } from './owed-tables.ts';
 
 /** What a changefeed must replicate: the changes in this key range after `startTs`. */
 export interface Scope extends KeyRange {
@@ -21,7 +21,7 @@ export interface Scope extends KeyRange {
  * The key range and start ts of each changefeed, learned from the trace. The range is the hull of everything that the changefeed subscribed
  * to, so a hole between subscriptions stays inside. The start is the smallest checkpoint that it ever subscribed from (or its first own
  * checkpoint, until it subscribes). An operator who overwrites the checkpoint moves the start there. In a document with tables the range
- * counts only for raw keys: `OwedTables` decides for rows.
+ * counts only for raw keys: `ReplicatedTables` decides for rows.
  */
 export class ChangefeedScopes {
   static readonly kinds = [
@@ -107,7 +107,7 @@ export class ChangefeedScopes {
     }
     if (rangeCovers(known, event) && known.startTs <= checkpointTs) return false;
     const startTs = minTs(known.startTs, checkpointTs);
-    this.set(event.changefeed, { ...hullOf(known, event), subscribed: true, startTs });
+    this.set(event.changefeed, { ...coveringRange(known, event), subscribed: true, startTs });
     return false;
   }
 
@@ -177,14 +177,14 @@ export function isRemoval(event: TraceEvent): boolean {
   return event.kind === 'changefeed.state-changed' && event.state === 'removed';
 }
 
-export function wholeSpace(scope: Scope): boolean {
+export function coversAllKeys(scope: Scope): boolean {
   return scope.startKey === '' && scope.endKey === '';
 }
 
 /** True if the changefeed must replicate the change of `userKey` that was committed at `ts`. */
-export function scopeHolds(scope: Scope, userKey: string, ts: number, owed: OwedTables): boolean {
+export function scopeCovers(scope: Scope, userKey: string, ts: number, owed: ReplicatedTables): boolean {
   return (
     owed.row(scope.changefeed, userKey, ts) ??
-    (wholeSpace(scope) || rangeContains(scope, encodeRawKey(userKey)))
+    (coversAllKeys(scope) || rangeContains(scope, encodeRawKey(userKey)))
   );
 }

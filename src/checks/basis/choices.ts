@@ -3,14 +3,14 @@ import type { ActionKind } from '../../model/command.ts';
 import type { ChangefeedId, StoreId } from '../../model/ids.ts';
 import { decodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { hullOf, rangesOverlap } from '../../model/region.ts';
+import { coveringRange, rangesOverlap } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { DEFAULT_SINK, parseSinkUri, suitsViews } from '../../model/sink-uri.ts';
+import { DEFAULT_SINK, parseSinkUri, canFeedViews } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Cause } from '../../model/verdict.ts';
-import type { OwedTables } from './owed-tables.ts';
+import type { CausingCommand } from '../../model/verdict.ts';
+import type { ReplicatedTables } from './owed-tables.ts';
 
 /**
  * Something an operator did that the real system allows and that forfeits a guarantee.
@@ -21,19 +21,19 @@ import type { OwedTables } from './owed-tables.ts';
  * that it may not replicate.
  * - `other-format`: a changefeed that views can read is updated to a protocol that they cannot.
  */
-export interface Choice {
+export interface Forfeit {
   readonly kind: 'skip' | 'second-writer' | 'foreign-feed' | 'other-format';
   readonly changefeed: ChangefeedId;
-  /** The destination of the changefeed's sink, as {@link targetOf} names it. */
+  /** The destination of the changefeed's sink, as {@link sinkTargetOf} names it. */
   readonly target: string;
-  readonly cause: Cause;
+  readonly cause: CausingCommand;
 }
 
 /**
  * The checks whose guarantee an operator's choice forfeits, by the kind of choice and the prefix of its target. What those checks find
  * afterwards is reported as damage, not as a violation.
  */
-const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonly string[] }[] = [
+const FORFEITS: readonly { kind: Forfeit['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
@@ -92,25 +92,28 @@ interface Writer {
   readonly target: string;
   readonly suitsViews?: boolean;
   /** The command that pointed the changefeed at this target; null if the document did. */
-  readonly cause: Cause | null;
+  readonly cause: CausingCommand | null;
   /** The smallest key range that covers all subscriptions of the changefeed; null before the first. */
   readonly range: KeyRange | null;
   readonly checkpoint: Ts;
 }
 
-const DOWNSTREAM = targetOf(DEFAULT_SINK);
+const DOWNSTREAM = sinkTargetOf(DEFAULT_SINK);
 
 /** Tracks the operator actions of a run that forfeit a guarantee. Its lists and maps are replaced, never mutated, so that clones share them. */
-export class Choices {
-  all: readonly Choice[] = [];
+export class Forfeits {
+  all: readonly Forfeit[] = [];
   /** True if an unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
   isRecovering = false;
   /** The newest command of each action, keyed both by the action alone and by the action with its first argument. */
-  private commands: ReadonlyMap<string, Cause> = new Map();
-  private lying: readonly { readonly id: string; readonly process: string; readonly cause: Cause | null }[] =
-    [];
+  private commands: ReadonlyMap<string, CausingCommand> = new Map();
+  private lying: readonly {
+    readonly id: string;
+    readonly process: string;
+    readonly cause: CausingCommand | null;
+  }[] = [];
   /** The command that made a disk acknowledge writes falsely, once a crash has lost those writes. Every guarantee assumes honest disks. */
-  private forgetful: Cause | null = null;
+  private forgetful: CausingCommand | null = null;
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Changefeeds that were removed or pointed at another target, with the target that they had. */
   private former: readonly Writer[] = [];
@@ -119,15 +122,15 @@ export class Choices {
    * The command of the newest unsafe recovery. `lostHistory` is the first that lost entries, and `splitBrain` the first whose removed
    * stores kept running.
    */
-  private recovery: Cause | null = null;
-  private lostHistory: Cause | null = null;
-  private splitBrain: Cause | null = null;
+  private recovery: CausingCommand | null = null;
+  private lostHistory: CausingCommand | null = null;
+  private splitBrain: CausingCommand | null = null;
 
   /** `planned` has the sink URIs of the document's changefeeds. */
   constructor(private readonly planned: readonly string[] = []) {}
 
   /** Call with each record, before any check sees it. */
-  observe({ at, event }: TraceRecord, owed: OwedTables): void {
+  observe({ at, event }: TraceRecord, owed: ReplicatedTables): void {
     switch (event.kind) {
       case 'command.applied': {
         const { id, action, says } = event;
@@ -189,27 +192,27 @@ export class Choices {
    * Returns the newest command of an action. With `subject`, such as a changefeed, returns the newest one that names it as its first
    * argument.
    */
-  command(action: ActionKind, subject?: string | number): Cause | null {
+  command(action: ActionKind, subject?: string | number): CausingCommand | null {
     return this.commands.get(subject === undefined ? action : `${action} ${subject}`) ?? null;
   }
 
   /** Returns the operator's newest choice of this kind that concerns the target of `changefeed`, by default the downstream cluster. */
-  newest(kind: Choice['kind'], changefeed?: ChangefeedId): Choice | null {
+  newest(kind: Forfeit['kind'], changefeed?: ChangefeedId): Forfeit | null {
     const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
 
   /** Records that the current unsafe recovery has lost applied entries, and returns that recovery's command. */
-  giveUpHistory(): Cause | null {
+  giveUpHistory(): CausingCommand | null {
     this.lostHistory ??= this.recovery;
     return this.recovery;
   }
 
   /** Returns the command that forfeited the guarantee of a check, or null if the guarantee still holds. */
-  forfeiting(check: string): Cause | null {
+  forfeiting(check: string): CausingCommand | null {
     if (this.splitBrain !== null) return this.splitBrain;
     if (this.lostHistory !== null && !OUTLIVE_LOST_HISTORY.includes(check)) return this.lostHistory;
-    const forfeits = (choice: Choice) =>
+    const forfeits = (choice: Forfeit) =>
       FORFEITS.some(
         ({ kind, target, checks }) =>
           kind === choice.kind && choice.target.startsWith(target) && checks.includes(check),
@@ -217,15 +220,15 @@ export class Choices {
     return this.all.find(forfeits)?.cause ?? this.forgetful;
   }
 
-  clone(): Choices {
-    return Object.assign(new Choices(), this);
+  clone(): Forfeits {
+    return Object.assign(new Forfeits(), this);
   }
 
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
-    const target = targetOf(sink);
+    const target = sinkTargetOf(sink);
     const known = this.writers.get(changefeed);
     const parsed = parseSinkUri(sink);
-    const suits = parsed.ok && suitsViews(parsed.value);
+    const suits = parsed.ok && canFeedViews(parsed.value);
     if (known?.target === target) {
       if (known.suitsViews === true && !suits)
         this.add('other-format', known, this.command('updateChangefeed', changefeed));
@@ -234,19 +237,20 @@ export class Choices {
     this.end(changefeed);
     const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
     this.set({ changefeed, target, suitsViews: suits, cause, range: null, checkpoint: TS_ZERO });
-    if (this.planned.some((each) => targetOf(each) === target))
+    if (this.planned.some((each) => sinkTargetOf(each) === target))
       this.add('foreign-feed', this.writerOf(changefeed), cause);
   }
 
   private onSubscribed(
     { changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>,
-    owed: OwedTables,
+    owed: ReplicatedTables,
   ): void {
     // Ignore a subscription that was in flight when its changefeed ended.
     const ended = this.former.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
     if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
-    const range = writer.range === null ? { startKey, endKey } : hullOf(writer.range, { startKey, endKey });
+    const range =
+      writer.range === null ? { startKey, endKey } : coveringRange(writer.range, { startKey, endKey });
     // A table filter leaves holes in a changefeed's key range, and a new filter may fill them.
     const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
     if (isKnown && !owed.hasFilter(changefeed)) return;
@@ -292,7 +296,7 @@ export class Choices {
     this.writers = new Map([...this.writers].filter(([id]) => id !== changefeed));
   }
 
-  private add(kind: Choice['kind'], { changefeed, target }: Writer, cause: Cause | null): void {
+  private add(kind: Forfeit['kind'], { changefeed, target }: Writer, cause: CausingCommand | null): void {
     if (cause === null || this.all.some((each) => each.kind === kind && each.cause === cause)) return;
     this.all = [...this.all, { kind, changefeed, target, cause }];
   }
@@ -303,7 +307,7 @@ function isNewer(a: Writer, b: Writer): boolean {
 }
 
 /** Names the destination of a sink URI, equally for all sinks that write to the same place: `tikv`, `mysql mysql-1`, `kafka kafka-1 bank`. */
-export function targetOf(sink: string): string {
+export function sinkTargetOf(sink: string): string {
   const parsed = parseSinkUri(sink);
   if (!parsed.ok) return sink;
   const spec = parsed.value;

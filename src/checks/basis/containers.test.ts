@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
 import { RangeMap } from './range-map.ts';
-import { RegionRows } from './region-rows.ts';
+import { RegionStateTable } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
 describe('chunks', () => {
@@ -50,7 +50,7 @@ describe('chunks', () => {
 });
 
 describe('rows of Regions', () => {
-  const columnsOf = (rows: RegionRows) => ({
+  const columnsOf = (rows: RegionStateTable) => ({
     counts: rows.byPeer<{ count: number }>('counts', (value) => ({ ...value })),
     // The values are store ids on purpose: none may be mistaken for the cell that starts a peer's columns.
     others: rows.byPeer<number>('others'),
@@ -59,7 +59,7 @@ describe('rows of Regions', () => {
 
   it('answer like maps, and a clone like the maps as they were then', () => {
     const rng = Rng.fromSeed(4);
-    const rows = new RegionRows();
+    const rows = new RegionStateTable();
     const { counts, others, visitors } = columnsOf(rows);
     const twin = new Map<string, number>();
     const peers = [1, 1_023, 1_024, 100_001].flatMap((region) =>
@@ -67,7 +67,7 @@ describe('rows of Regions', () => {
     );
     const names = ([region, store]: readonly [number, number]) =>
       [`count ${region} ${store}`, `other ${region} ${store}`, `visits ${region}`] as const;
-    const read = (from: RegionRows) => {
+    const read = (from: RegionStateTable) => {
       const columns = columnsOf(from.clone());
       return peers.map((peer) => [
         columns.counts.get(...peer)?.count,
@@ -97,7 +97,7 @@ describe('rows of Regions', () => {
   });
 
   it('take no new column once they have a row', () => {
-    const rows = new RegionRows();
+    const rows = new RegionStateTable();
     columnsOf(rows).others.set(1, 1, 1);
     expect(() => rows.byRegion('late')).toThrow('column late comes after the first row');
   });

@@ -1,9 +1,9 @@
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { EffectiveProposals } from './effective-writes.ts';
-import type { RegionRows } from './region-rows.ts';
+import type { RegionStateTable } from './region-rows.ts';
 
 /** A Raft proposal of a transaction for one key: a lock, prewrite, commit, rollback or heartbeat. */
-export type TxnStep =
+export type TxnProposal =
   | EventOf<'txn.lock-proposed'>
   | EventOf<'txn.prewrite-proposed'>
   | EventOf<'txn.commit-proposed'>
@@ -11,12 +11,12 @@ export type TxnStep =
   | EventOf<'txn.heart-beat-proposed'>;
 
 /** Determines which proposed locks, commits, rollbacks and heartbeats took effect. */
-export class EffectiveTxns extends EffectiveProposals<TxnStep> {
-  constructor(rows: RegionRows) {
+export class EffectiveTxns extends EffectiveProposals<TxnProposal> {
+  constructor(rows: RegionStateTable) {
     super(rows, 'txns');
   }
 
-  protected wanted(event: TraceEvent): TxnStep | null {
+  protected wanted(event: TraceEvent): TxnProposal | null {
     switch (event.kind) {
       case 'txn.lock-proposed':
       case 'txn.prewrite-proposed':
@@ -29,7 +29,7 @@ export class EffectiveTxns extends EffectiveProposals<TxnStep> {
     }
   }
 
-  override clone(rows: RegionRows): EffectiveTxns {
+  override clone(rows: RegionStateTable): EffectiveTxns {
     const copy = new EffectiveTxns(rows);
     this.copyInto(copy);
     return copy;

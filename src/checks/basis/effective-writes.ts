@@ -1,13 +1,13 @@
 import { EMPTY, pushed, sliced } from '../../base/lists.ts';
-import { ACCOUNTS_ONLY, decodeJob, endOfTable, withJob } from '../../model/catalogue.ts';
+import { ACCOUNTS_ONLY, decodeJob, jobThatEndedTable, withJob } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { isJobKey, isSyncpointKey, tableOfKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { ByRegion, RegionRows } from './region-rows.ts';
+import type { RegionColumn, RegionStateTable } from './region-rows.ts';
 
 /** A proposed write: a RawKV write, or the commit of a transaction at one key. */
-export type Proposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;
+export type WriteProposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;
 
 /** A proposal of any kind, which takes effect only if its log entry does. */
 interface Entry {
@@ -18,7 +18,7 @@ interface Entry {
 }
 
 /** When, in which trace record and on which store a write first took effect. */
-export interface Applied {
+export interface FirstApply {
   readonly at: number;
   readonly n: number;
   readonly store: StoreId;
@@ -42,7 +42,7 @@ interface RegionWrites<P> {
 
 interface Effective<P> {
   readonly write: P;
-  readonly applied: Applied;
+  readonly applied: FirstApply;
 }
 
 /** The kinds of event that decide whether a proposal takes effect. */
@@ -69,10 +69,10 @@ export abstract class EffectiveProposals<P extends Entry> {
   /** The number of the last trace record observed. `found` has the proposals which that record showed to have taken effect. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
-  private readonly regions: ByRegion<RegionWrites<P>>;
+  private readonly regions: RegionColumn<RegionWrites<P>>;
   private held: readonly Batch[] = EMPTY;
 
-  constructor(rows: RegionRows, name: string) {
+  constructor(rows: RegionStateTable, name: string) {
     this.regions = rows.byRegion(name, (region) => ({
       applied: region.applied,
       pending: sliced(region.pending),
@@ -93,13 +93,13 @@ export abstract class EffectiveProposals<P extends Entry> {
     return true;
   }
 
-  abstract clone(rows: RegionRows): EffectiveProposals<P>;
+  abstract clone(rows: RegionStateTable): EffectiveProposals<P>;
 
   /**
    * Call with each trace record before examining it; `visit` gets the writes that took effect in finished queue items. Several checks may
    * pass the same record: each gets the same writes, and the work is done once.
    */
-  observe(record: TraceRecord, visit: (write: P, applied: Applied) => void): void {
+  observe(record: TraceRecord, visit: (write: P, applied: FirstApply) => void): void {
     if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
   }
 
@@ -204,11 +204,11 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
 }
 
 /** Determines which proposed writes took effect. */
-export class EffectiveWrites extends EffectiveProposals<Proposal> {
+export class EffectiveWrites extends EffectiveProposals<WriteProposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
   constructor(
-    rows: RegionRows,
+    rows: RegionStateTable,
     private known = ACCOUNTS_ONLY,
   ) {
     super(rows, 'writes');
@@ -221,24 +221,26 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
 
   /** True if the row was committed after its table was dropped or truncated: nobody reads it, and no changefeed has to replicate it. */
   isLate(key: string, ts: number): boolean {
-    return this.known.jobs.length > 0 && (endOfTable(this.known, tableOfKey(key))?.ts ?? Infinity) < ts;
+    return (
+      this.known.jobs.length > 0 && (jobThatEndedTable(this.known, tableOfKey(key))?.ts ?? Infinity) < ts
+    );
   }
 
-  protected override tells({ cluster, key, value, ts }: Proposal): boolean {
+  protected override tells({ cluster, key, value, ts }: WriteProposal): boolean {
     if (this.known === ACCOUNTS_ONLY || !isJobKey(key)) return true;
     if (cluster === 'upstream' && value?.startsWith('{"version"') === true)
       this.known = withJob(this.known, decodeJob(value), ts);
     return false;
   }
 
-  protected wanted(event: TraceEvent): Proposal | null {
+  protected wanted(event: TraceEvent): WriteProposal | null {
     const { kind } = event;
     if (kind !== 'raw.proposed' && kind !== 'txn.commit-proposed') return null;
     // The syncpoint rows that TiCDC keeps downstream are not user data.
     return isSyncpointKey(event.key) ? null : event;
   }
 
-  override clone(rows: RegionRows): EffectiveWrites {
+  override clone(rows: RegionStateTable): EffectiveWrites {
     const copy = new EffectiveWrites(rows, this.known);
     this.copyInto(copy);
     return copy;

@@ -9,7 +9,7 @@ import { targetCompleteness } from '../capture/target-completeness.ts';
 import type { Check } from '../check.ts';
 import { tablesCovered } from '../schemas/tables-covered.ts';
 import { TraceBuilder } from '../testing.ts';
-import { Basis } from './basis.ts';
+import { SharedCheckState } from './basis.ts';
 import { KeyTable } from './key-table.ts';
 import { KeyTally } from './key-tally.ts';
 
@@ -62,7 +62,7 @@ interface Twin {
 }
 
 interface State {
-  readonly basis: Basis;
+  readonly basis: SharedCheckState;
   readonly checks: readonly Check[];
   twin: Twin;
   now: number;
@@ -123,7 +123,7 @@ class Walk {
 
   constructor(seed: number) {
     this.rng = Rng.fromSeed(seed);
-    const basis = new Basis(undefined, false, [], 0, { initial: TABLES, jobs: [] });
+    const basis = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
     const checks = [downstreamEquality, targetCompleteness, tablesCovered].map((spec) => spec.create(basis));
     this.state = { basis, checks, now: 0, twin: { upstream: [], downstream: [], queue: [], dropped: [] } };
     this.trace.queued('cf-2');

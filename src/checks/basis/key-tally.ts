@@ -1,5 +1,5 @@
-import { areSame } from '../../base/memo.ts';
-import { keysNamed } from '../../model/verdict.ts';
+import { haveSameItems } from '../../base/memo.ts';
+import { firstKeysSorted } from '../../model/verdict.ts';
 import { ListChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 
@@ -34,7 +34,7 @@ export class KeyTally<Status> {
    * a status without a `touch`. `statusOf` returns null for a key that does not count.
    */
   update(inputs: readonly unknown[], statusOf: (key: number) => Status | null): this {
-    if (this.inputs !== null && areSame(this.inputs, inputs))
+    if (this.inputs !== null && haveSameItems(this.inputs, inputs))
       for (const key of this.touched) this.set(key, statusOf(key));
     else for (let key = 0; key < this.table.size; key++) this.set(key, statusOf(key));
     this.inputs = inputs;
@@ -59,7 +59,7 @@ export class KeyTally<Status> {
   named(status: Status): readonly string[] {
     const group = this.groups.get(status);
     if (group === undefined) return [];
-    group.named ??= keysNamed([...group.keys].map((key) => this.table.keyOf(key)));
+    group.named ??= firstKeysSorted([...group.keys].map((key) => this.table.keyOf(key)));
     return group.named;
   }
 

@@ -3,13 +3,13 @@ import type { RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
-import type { Basis } from './basis.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
+import type { SharedCheckState } from './basis.ts';
 import { NumberChunks, TripleChunks } from './chunks.ts';
-import type { TxnStep } from './effective-txns.ts';
-import type { Proposal } from './effective-writes.ts';
-import type { ByRegion } from './region-rows.ts';
+import type { TxnProposal } from './effective-txns.ts';
+import type { WriteProposal } from './effective-writes.ts';
+import type { RegionColumn } from './region-rows.ts';
 
 /** The position of an entry in a Region's Raft log. */
 interface Position {
@@ -33,15 +33,15 @@ export class LostWrites {
   private ackedStamps = new NumberChunks();
   private ackedCount = 0;
   /** For each Region, the newest entry that any store has applied. */
-  private readonly newest: ByRegion<{ index: number; term: number }>;
+  private readonly newest: RegionColumn<{ index: number; term: number }>;
   /** For each Region, the log entry of the split that created it. `splitting` is the split that was applied last. */
-  private readonly births: ByRegion<Position>;
+  private readonly births: RegionColumn<Position>;
   private splitting: Position | null = null;
   /** The lost writes by `nameOf`, each with its key and the recovery that lost it. The map is replaced, never mutated. */
-  private lost: ReadonlyMap<string, { readonly key: string; readonly cause: Cause }> = new Map();
+  private lost: ReadonlyMap<string, { readonly key: string; readonly cause: CausingCommand }> = new Map();
   private readonly reported = new Memo<readonly Caveat[]>();
 
-  constructor(private readonly basis: Basis) {
+  constructor(private readonly basis: SharedCheckState) {
     this.newest = basis.rows.byRegion('lost-writes newest', (newest) => ({ ...newest }));
     this.births = basis.rows.byRegion('lost-writes births');
   }
@@ -84,16 +84,16 @@ export class LostWrites {
     return [...new Set(lost.map(({ cause }) => cause))].map((cause) => {
       const writes = lost.filter((write) => write.cause === cause);
       const all = new Set(writes.map(({ key }) => key));
-      const keys = keysNamed(all);
+      const keys = firstKeysSorted(all);
       return {
         ...{ id: `lost-writes/${cause.command}`, kind: 'damage', check: null, cause },
         ...{ size: writes.length, unit: 'writes', keys },
-        says: ['damage.writes-lost', writes.length, all.size, someKeys(keys, all.size)],
+        says: ['damage.writes-lost', writes.length, all.size, formatFirstKeys(keys, all.size)],
       };
     });
   }
 
-  clone(basis: Basis): LostWrites {
+  clone(basis: SharedCheckState): LostWrites {
     const copy = new LostWrites(basis);
     copy.entries = this.entries.clone();
     copy.terms = this.terms.clone();
@@ -107,7 +107,7 @@ export class LostWrites {
     return copy;
   }
 
-  private readonly onWrite = (write: Proposal): void => {
+  private readonly onWrite = (write: WriteProposal): void => {
     if (write.kind === 'raw.proposed') {
       this.keep(write, write.ts);
       return;
@@ -118,11 +118,11 @@ export class LostWrites {
     this.keep(write, write.startTs);
   };
 
-  private readonly onTxnStep = (step: TxnStep): void => {
+  private readonly onTxnStep = (step: TxnProposal): void => {
     if (step.kind === 'txn.prewrite-proposed') this.keep(step, step.startTs);
   };
 
-  private keep({ cluster, key, region, index, term }: Proposal | TxnStep, ts: number): void {
+  private keep({ cluster, key, region, index, term }: WriteProposal | TxnProposal, ts: number): void {
     if (cluster !== 'upstream') return;
     const at = this.entryCount++;
     this.entries.set(at, this.basis.keys.idOf(key), region, index);

@@ -2,7 +2,7 @@ import type { EventOf } from '../../model/trace.ts';
 
 const MS_PER_S = 1_000;
 
-export interface MortalVersion {
+export interface TtlVersion {
   readonly value: string;
   /** When the version expires, in UNIX seconds. */
   readonly expireS: number;
@@ -11,8 +11,8 @@ export interface MortalVersion {
 }
 
 /** The upstream versions that were proposed with a time to live, whether or not the proposals took effect. */
-export class MortalVersions {
-  private versions = new Map<string, MortalVersion>();
+export class TtlVersions {
+  private versions = new Map<string, TtlVersion>();
 
   onProposed(event: EventOf<'raw.proposed'>): void {
     const { cluster, key, ts, value, expireS } = event;
@@ -24,7 +24,7 @@ export class MortalVersions {
    * Judges a store's claim that a version has expired. Returns the version the first time that the claim is true by that store's clock, and
    * null otherwise.
    */
-  judge(event: EventOf<'raw.expired'>): MortalVersion | null {
+  judge(event: EventOf<'raw.expired'>): TtlVersion | null {
     const name = nameOf(event.key, event.ts);
     const version = this.versions.get(name);
     if (version === undefined || version.gone) return null;
@@ -39,12 +39,12 @@ export class MortalVersions {
   }
 
   /** Returns the version with its expiry, or null if it has no time to live. */
-  find(key: string, ts: number): MortalVersion | null {
+  find(key: string, ts: number): TtlVersion | null {
     return this.versions.get(nameOf(key, ts)) ?? null;
   }
 
-  clone(): MortalVersions {
-    const copy = new MortalVersions();
+  clone(): TtlVersions {
+    const copy = new TtlVersions();
     copy.versions = new Map(this.versions);
     return copy;
   }

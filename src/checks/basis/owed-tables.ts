@@ -1,5 +1,5 @@
 import { lastDefinition, tableAt } from '../../model/catalogue.ts';
-import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { TablesRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -34,7 +34,7 @@ interface Scope {
  * Which rows and schema changes each changefeed must replicate, in a document with tables. This follows from the requested range and filter
  * and from upstream's catalogue, never from what captures subscribe to. The maps are replaced, never mutated, so that clones share them.
  */
-export class OwedTables {
+export class ReplicatedTables {
   private scopes: ReadonlyMap<ChangefeedId, Scope>;
   private withNonTikvSink: readonly ChangefeedId[] = [];
 
@@ -100,7 +100,7 @@ export class OwedTables {
    * True if the changefeed must replicate this schema change. One exactly at the checkpoint where the filter was changed counts only if
    * both filters accept it.
    */
-  job(changefeed: ChangefeedId, job: DoneJob): boolean {
+  job(changefeed: ChangefeedId, job: CommittedDdlJob): boolean {
     const scope = this.scopes.get(changefeed);
     return (
       scope !== undefined &&
@@ -172,8 +172,8 @@ export class OwedTables {
     return (tableAt(catalogue, id, ts - 1) ?? lastDefinition(catalogue, id))?.name ?? '';
   }
 
-  clone(upstream: { readonly catalogue: Catalogue }): OwedTables {
-    const copy = new OwedTables(upstream);
+  clone(upstream: { readonly catalogue: Catalogue }): ReplicatedTables {
+    const copy = new ReplicatedTables(upstream);
     copy.scopes = this.scopes;
     copy.withNonTikvSink = this.withNonTikvSink;
     return copy;

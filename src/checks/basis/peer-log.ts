@@ -1,5 +1,5 @@
 import type { TraceRecord } from '../../model/trace.ts';
-import type { ByPeer, RegionRows } from './region-rows.ts';
+import type { PeerColumn, RegionStateTable } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
 /**
@@ -84,10 +84,10 @@ export class PeerLogs {
     'region.destroyed',
   ] as const;
 
-  private readonly logs: ByPeer<PeerLog>;
+  private readonly logs: PeerColumn<PeerLog>;
   private newest = -1;
 
-  constructor(rows: RegionRows) {
+  constructor(rows: RegionStateTable) {
     this.logs = rows.byPeer('logs', (log) => log.clone());
   }
 
@@ -122,7 +122,7 @@ export class PeerLogs {
     }
   }
 
-  clone(rows: RegionRows): PeerLogs {
+  clone(rows: RegionStateTable): PeerLogs {
     const copy = new PeerLogs(rows);
     copy.newest = this.newest;
     return copy;

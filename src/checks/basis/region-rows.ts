@@ -18,20 +18,20 @@ interface Heading {
  *
  * A copy has the same columns under the same names, so a check need not copy its own.
  */
-export class RegionRows {
+export class RegionStateTable {
   private rows = new IdArray<Row>();
   private ofRegion: readonly Heading[] = [];
   private ofPeer: readonly Heading[] = [{ name: 'store', copyOf: same }];
   private isEmpty = true;
 
-  byRegion<V>(name: string, copyOf = same<V>): ByRegion<V> {
+  byRegion<V>(name: string, copyOf = same<V>): RegionColumn<V> {
     this.ofRegion = this.including(this.ofRegion, { name, copyOf });
-    return new ByRegion(this, placeOf(this.ofRegion, name));
+    return new RegionColumn(this, placeOf(this.ofRegion, name));
   }
 
-  byPeer<V>(name: string, copyOf = same<V>): ByPeer<V> {
+  byPeer<V>(name: string, copyOf = same<V>): PeerColumn<V> {
     this.ofPeer = this.including(this.ofPeer, { name, copyOf });
-    return new ByPeer(this, placeOf(this.ofPeer, name));
+    return new PeerColumn(this, placeOf(this.ofPeer, name));
   }
 
   rowOf(region: RegionId): Row {
@@ -46,13 +46,13 @@ export class RegionRows {
     return at;
   }
 
-  clone(): RegionRows {
+  clone(): RegionStateTable {
     const { ofRegion, ofPeer } = this;
     const copyCell = (value: unknown, at: number): unknown => {
       const heading = ofRegion[at] ?? ofPeer[(at - ofRegion.length) % ofPeer.length];
       return value === undefined ? value : heading?.copyOf(value);
     };
-    const copy = Object.assign(new RegionRows(), this);
+    const copy = Object.assign(new RegionStateTable(), this);
     copy.rows = this.rows.clone((row) => row.map(copyCell));
     return copy;
   }
@@ -71,9 +71,9 @@ export class RegionRows {
   }
 }
 
-export class ByRegion<V> {
+export class RegionColumn<V> {
   constructor(
-    private readonly rows: RegionRows,
+    private readonly rows: RegionStateTable,
     private readonly column: number,
   ) {}
 
@@ -91,9 +91,9 @@ export class ByRegion<V> {
   }
 }
 
-export class ByPeer<V> {
+export class PeerColumn<V> {
   constructor(
-    private readonly rows: RegionRows,
+    private readonly rows: RegionStateTable,
     private readonly column: number,
   ) {}
 

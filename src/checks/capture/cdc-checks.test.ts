@@ -6,7 +6,7 @@ import { resolvedTsQuorum } from './resolved-ts-quorum.ts';
 import { sinkOrder } from './sink-order.ts';
 import { sinkMemory } from './sink-memory.ts';
 import { snapshotCut } from './snapshot-cut.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Builds a trace of Region 1 on store 1, with one write before and two after the snapshot of request 11. */
 const cut = () =>
@@ -19,7 +19,7 @@ const cut = () =>
 
 describe('snapshot and stream meet', () => {
   it('accepts the stream that begins behind the snapshot and skips nothing', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       snapshotCut,
       cut()
         .sent(1, 1, 11, 'a', 10, 'scan')
@@ -33,19 +33,19 @@ describe('snapshot and stream meet', () => {
   });
 
   it('reports what lies in the snapshot and comes from the stream again', () => {
-    expect(judge(snapshotCut, cut().sent(1, 1, 11, 'a', 10)).words[0]).toContain(
+    expect(runCheck(snapshotCut, cut().sent(1, 1, 11, 'a', 10)).words[0]).toContain(
       'though it lies in its snapshot',
     );
   });
 
   it('reports a change that is sent twice', () => {
     const twice = cut().sent(1, 1, 11, 'b', 20).sent(1, 1, 11, 'b', 20);
-    expect(judge(snapshotCut, twice).words).toHaveLength(1);
+    expect(runCheck(snapshotCut, twice).words).toHaveLength(1);
   });
 
   it('reports a change that is left out, when its successor is sent and when a resolved ts passes it', () => {
-    expect(judge(snapshotCut, cut().sent(1, 1, 11, 'c', 30)).words[0]).toContain('before key b');
-    expect(judge(snapshotCut, cut().resolved(1, 20, [1, 11])).words[0]).toContain(
+    expect(runCheck(snapshotCut, cut().sent(1, 1, 11, 'c', 30)).words[0]).toContain('before key b');
+    expect(runCheck(snapshotCut, cut().resolved(1, 20, [1, 11])).words[0]).toContain(
       'without having sent key b',
     );
   });
@@ -56,17 +56,17 @@ describe('snapshot and stream meet', () => {
       .write('a', 10)
       .write('b', 20)
       .snapshotTaken(1, 1, 11, 6);
-    expect(judge(snapshotCut, late.resolved(1, 20, [1, 11])).words).toHaveLength(1);
+    expect(runCheck(snapshotCut, late.resolved(1, 20, [1, 11])).words).toHaveLength(1);
   });
 
   it('asks nothing of a subscription that has ended, or of keys outside', () => {
     const ended = cut().add({ kind: 'cdc.unsubscribed', store: 1, region: 1, requestId: 11 });
-    expect(judge(snapshotCut, ended.resolved(1, 40, [1, 11])).words).toEqual([]);
+    expect(runCheck(snapshotCut, ended.resolved(1, 40, [1, 11])).words).toEqual([]);
     const outside = new TraceBuilder()
       .subscribed(1, 1, 11, ['m', 'z'])
       .snapshotTaken(1, 1, 11, 5)
       .write('a', 10);
-    expect(judge(snapshotCut, outside.resolved(1, 40, [1, 11])).words).toEqual([]);
+    expect(runCheck(snapshotCut, outside.resolved(1, 40, [1, 11])).words).toEqual([]);
   });
 });
 
@@ -84,7 +84,7 @@ function updated(trace: TraceBuilder, store: number, reason: RegionChange, versi
 
 describe('resolved timestamps of real leaders', () => {
   it('accepts a leader that two of three stores follow', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       resolvedTsQuorum,
       three().follows(1, 3, 6, 3).granted('store-1', 100, 1).resolved(1, 90, [1, 11]),
     );
@@ -98,7 +98,7 @@ describe('resolved timestamps of real leaders', () => {
       .follows(1, 3, 6, 2)
       .granted('store-1', 100, 1)
       .resolved(1, 90, [1, 11]);
-    expect(judge(resolvedTsQuorum, stale).words[0]).toContain('store 1 published resolved ts');
+    expect(runCheck(resolvedTsQuorum, stale).words[0]).toContain('store 1 published resolved ts');
   });
 
   it('accepts what was granted before they left', () => {
@@ -107,12 +107,12 @@ describe('resolved timestamps of real leaders', () => {
       .leader(1, 2, 6)
       .follows(1, 3, 6, 2)
       .resolved(1, 90, [1, 11]);
-    expect(judge(resolvedTsQuorum, justInTime).words).toEqual([]);
+    expect(runCheck(resolvedTsQuorum, justInTime).words).toEqual([]);
   });
 
   it('reports a leader that has missed a split', () => {
     const behind = updated(updated(three(), 2, 'split', 2), 3, 'split', 2).granted('store-1', 100, 1);
-    expect(judge(resolvedTsQuorum, behind.resolved(1, 90, [1, 11])).words).toHaveLength(1);
+    expect(runCheck(resolvedTsQuorum, behind.resolved(1, 90, [1, 11])).words).toHaveLength(1);
   });
 });
 
@@ -131,11 +131,11 @@ describe('resolved timestamps move on', () => {
   };
 
   it('accepts a resolved ts that rises with the writes', () => {
-    expect(judge(resolvedTsProgress, busy(changefeed(), 12, true)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(changefeed(), 12, true)).words).toEqual([]);
   });
 
   it('reports one that stands still while the leader commits', () => {
-    const { words } = judge(resolvedTsProgress, busy(changefeed(), 7, false));
+    const { words } = runCheck(resolvedTsProgress, busy(changefeed(), 7, false));
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('has not risen for');
   });
@@ -147,12 +147,12 @@ describe('resolved timestamps move on', () => {
       fault: 'cut-link',
       says: ['fault.disk-stalled', 'store-1'],
     });
-    expect(judge(resolvedTsProgress, busy(fault, 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(fault, 12, false)).words).toEqual([]);
     const inFlight = changefeed().proposed({ region: 1, index: 6, key: 'a', ts: 5 });
-    expect(judge(resolvedTsProgress, busy(inFlight, 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(inFlight, 12, false)).words).toEqual([]);
     const silent = changefeed();
     for (let i = 1; i <= 12; i++) silent.wait(900).committed(1, 1, 6 + i, 5);
-    expect(judge(resolvedTsProgress, silent).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, silent).words).toEqual([]);
   });
 
   it.each([
@@ -168,7 +168,7 @@ describe('resolved timestamps move on', () => {
         request: 1,
         error,
       });
-      expect(judge(resolvedTsProgress, busy(refused, 3, false)).words).toHaveLength(count);
+      expect(runCheck(resolvedTsProgress, busy(refused, 3, false)).words).toHaveLength(count);
     },
   );
 
@@ -185,12 +185,12 @@ describe('resolved timestamps move on', () => {
           ...{ ttlMs: 3_000, minCommitTs: 6 as Ts, asyncCommit: false },
         })
         .applied(1, 1, 6, '5:1');
-    expect(judge(resolvedTsProgress, busy(locked('b'), 12, false)).words).toEqual([]);
-    expect(judge(resolvedTsProgress, busy(locked('x'), 12, false)).words).toHaveLength(2);
+    expect(runCheck(resolvedTsProgress, busy(locked('b'), 12, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(locked('x'), 12, false)).words).toHaveLength(2);
     const released = busy(locked('b'), 7, false)
       .add({ kind: 'txn.rollback-proposed', ...lock, index: 7, key: 'b' })
       .applied(1, 1, 7, '5:2');
-    expect(judge(resolvedTsProgress, busy(released, 7, false)).words).toHaveLength(1);
+    expect(runCheck(resolvedTsProgress, busy(released, 7, false)).words).toHaveLength(1);
   });
 
   it('reports a lock whose time was over long ago, once, and not while its client may come back', () => {
@@ -204,13 +204,13 @@ describe('resolved timestamps move on', () => {
           ...{ ttlMs, minCommitTs: 6 as Ts, asyncCommit: false },
         })
         .applied(1, 1, 6, '5:1');
-    const words = judge(resolvedTsProgress, busy(locked(3_000), 45, false)).words;
+    const words = runCheck(resolvedTsProgress, busy(locked(3_000), 45, false)).words;
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('on b holds its resolved ts on store 1, though it expired 33');
-    expect(judge(resolvedTsProgress, busy(locked(20_000), 45, false)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(locked(20_000), 45, false)).words).toEqual([]);
     // A capture restarts its wait for a lock when the resolved ts rises, as happens when an older lock is released.
     expect(
-      judge(resolvedTsProgress, busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false))
+      runCheck(resolvedTsProgress, busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false))
         .words,
     ).toEqual([]);
   });
@@ -250,8 +250,8 @@ describe('resolved timestamps move on', () => {
       }
       return history;
     };
-    expect(judge(resolvedTsProgress, alive(25)).words).toEqual([]);
-    expect(judge(resolvedTsProgress, busy(alive(5), 45, false)).words).toHaveLength(1);
+    expect(runCheck(resolvedTsProgress, alive(25)).words).toEqual([]);
+    expect(runCheck(resolvedTsProgress, busy(alive(5), 45, false)).words).toHaveLength(1);
   });
 
   it('reports a subscriber that is never told that its Region is gone', () => {
@@ -261,7 +261,7 @@ describe('resolved timestamps move on', () => {
       store: 1,
       reason: ['gone.merged', 2],
     });
-    expect(judge(resolvedTsProgress, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
+    expect(runCheck(resolvedTsProgress, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
       'was never told',
     );
   });
@@ -272,7 +272,7 @@ describe('resolved timestamps move on', () => {
       const gone = changefeed()
         .add({ kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] })
         .add({ kind: 'process.crashed', process });
-      expect(judge(resolvedTsProgress, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);
+      expect(runCheck(resolvedTsProgress, gone.wait(6_000).resolved(2, 100, [2, 12])).words).toEqual([]);
     },
   );
 });
@@ -288,8 +288,8 @@ describe('memory of the event feeds', () => {
     });
 
   it('accepts the quota and one message, and reports more', () => {
-    expect(judge(sinkMemory, used(101_000)).words).toEqual([]);
-    expect(judge(sinkMemory, used(120_000)).words).toEqual([
+    expect(runCheck(sinkMemory, used(101_000)).words).toEqual([]);
+    expect(runCheck(sinkMemory, used(120_000)).words).toEqual([
       'Store 2 keeps 120000 bytes for captures that do not take them, with a quota of 100000',
     ]);
   });
@@ -306,13 +306,15 @@ describe('order of the sink', () => {
 
   it('accepts order, repeats, and a pipeline that begins again', () => {
     const history = wrote(wrote(wrote(passed(begin(), 50), 10), 10), 20);
-    expect(judge(sinkOrder, wrote(passed(begin(history), 50), 10)).words).toEqual([]);
+    expect(runCheck(sinkOrder, wrote(passed(begin(history), 50), 10)).words).toEqual([]);
   });
 
   it('reports an older change behind a newer one, and one beyond the resolved ts', () => {
-    expect(judge(sinkOrder, wrote(wrote(passed(begin(), 50), 20), 10)).words[0]).toContain(
+    expect(runCheck(sinkOrder, wrote(wrote(passed(begin(), 50), 20), 10)).words[0]).toContain(
       'after the one at',
     );
-    expect(judge(sinkOrder, wrote(passed(begin(), 50), 60)).words[0]).toContain('while its resolved ts was');
+    expect(runCheck(sinkOrder, wrote(passed(begin(), 50), 60)).words[0]).toContain(
+      'while its resolved ts was',
+    );
   });
 });

@@ -3,16 +3,16 @@ import type { ChangefeedId, ClusterName } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Instead } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, isRemoval, scopeHolds } from '../basis/changefeed-scopes.ts';
+import type { DownstreamFinding } from '../../model/words/violations/capture.ts';
+import { ChangefeedScopes, isRemoval, scopeCovers } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
-import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'checkpoint-soundness',
@@ -34,7 +34,7 @@ type Due = SortedBTree<number, readonly number[]>;
 class CheckpointSoundness extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
-  private readonly owed: OwedTables;
+  private readonly owed: ReplicatedTables;
   private scopes = new ChangefeedScopes();
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
@@ -50,7 +50,7 @@ class CheckpointSoundness extends CheckBase {
 
   private readonly bdrMode: boolean;
 
-  constructor({ keys, writes, owed, bdrMode }: Basis, source: ClusterName = 'upstream') {
+  constructor({ keys, writes, owed, bdrMode }: SharedCheckState, source: ClusterName = 'upstream') {
     super(INFO, writes);
     this.bdrMode = bdrMode;
     this.scopes.source = source;
@@ -59,7 +59,7 @@ class CheckpointSoundness extends CheckBase {
     this.owed = owed;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write) => this.onEffective(write));
     if (this.bdrMode && clusterOf(record.by) !== this.scopes.source) return;
     const event = record.event;
@@ -84,7 +84,7 @@ class CheckpointSoundness extends CheckBase {
     }
   }
 
-  clone(basis: Basis): CheckpointSoundness {
+  clone(basis: SharedCheckState): CheckpointSoundness {
     const copy = new CheckpointSoundness(basis);
     copy.evaluations = this.evaluations;
     copy.scopes = this.scopes.clone();
@@ -96,7 +96,7 @@ class CheckpointSoundness extends CheckBase {
     return copy;
   }
 
-  private onEffective(write: Proposal): void {
+  private onEffective(write: WriteProposal): void {
     const key = this.keys.idOf(write.key);
     const isDownstream = write.cluster !== this.scopes.source;
     // In two-way replication, copies in the source cluster and clients' writes in the target cluster belong to the other direction.
@@ -129,12 +129,16 @@ class CheckpointSoundness extends CheckBase {
     this.due.set(changefeed, due);
   }
 
-  private onCheckpoint(event: EventOf<'changefeed.checkpoint'>, record: TraceRecord, report: Report): void {
+  private onCheckpoint(
+    event: EventOf<'changefeed.checkpoint'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const due = this.due.get(event.changefeed);
     const scope = this.scopes.get(event.changefeed);
     if (due === undefined || scope === null || (due.minKey() ?? Infinity) > event.checkpoint) return;
     let missing = 0;
-    let first: readonly [key: string, ts: Ts, instead: Instead] | null = null;
+    let first: readonly [key: string, ts: Ts, instead: DownstreamFinding] | null = null;
     due.forRange(0, event.checkpoint, true, (ts, keys) => {
       for (const key of keys) {
         if (!this.owes(scope, ts, key)) continue;
@@ -155,13 +159,13 @@ class CheckpointSoundness extends CheckBase {
     return (
       ts > scope.startTs &&
       ts >= this.scanned.get(key) &&
-      scopeHolds(scope, name, ts, this.owed) &&
+      scopeCovers(scope, name, ts, this.owed) &&
       !this.writes.isLate(name, ts)
     );
   }
 
   /** Describes what the downstream cluster holds for the key in place of the missing change. */
-  private insteadOf(key: number): Instead {
+  private insteadOf(key: number): DownstreamFinding {
     if (this.downstream.get(key) === 0) return ['instead.nothing'];
     const source = this.carried.get(key);
     return source === 0 ? ['instead.unknown-value'] : ['instead.version', source as Ts];
@@ -171,19 +175,19 @@ class CheckpointSoundness extends CheckBase {
 /** Runs the check once per direction, because in bidirectional (BDR) mode each cluster is the upstream of one changefeed. */
 class BothDirections extends CheckBase {
   constructor(
-    basis: Basis,
+    basis: SharedCheckState,
     private readonly directions: readonly CheckpointSoundness[],
   ) {
     super(INFO, basis.writes);
     this.count();
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     for (const direction of this.directions) direction.observe(record, report);
     this.count();
   }
 
-  clone(basis: Basis): BothDirections {
+  clone(basis: SharedCheckState): BothDirections {
     return new BothDirections(
       basis,
       this.directions.map((direction) => direction.clone(basis)),

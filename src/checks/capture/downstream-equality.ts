@@ -7,22 +7,29 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
-import { someKeys } from '../../model/verdict.ts';
-import type { Difference } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, scopeHolds, wholeSpace } from '../basis/changefeed-scopes.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import { formatFirstKeys } from '../../model/verdict.ts';
+import type { KeyDifference } from '../../model/words/violations/capture.ts';
+import { ChangefeedScopes, scopeCovers, coversAllKeys } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { Arrival, CheckInfo, CheckSpec, Comparison, RecordFor, Report } from '../check.ts';
-import { CheckBase, comparisonOf } from '../check.ts';
-import type { Choices } from '../basis/choices.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type {
+  TargetBacklog,
+  CheckInfo,
+  CheckSpec,
+  KeyComparison,
+  CheckedRecord,
+  ReportViolation,
+} from '../check.ts';
+import { CheckBase, keyComparisonOf } from '../check.ts';
+import type { Forfeits } from '../basis/choices.ts';
 import { NumberChunks } from '../basis/chunks.ts';
-import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 import { KeyTally } from '../basis/key-tally.ts';
-import { MortalVersions } from '../basis/mortal-versions.ts';
-import type { MortalVersion } from '../basis/mortal-versions.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import { TtlVersions } from '../basis/mortal-versions.ts';
+import type { TtlVersion } from '../basis/mortal-versions.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'downstream-equality',
@@ -34,13 +41,13 @@ const INFO = {
   kinds: [...ChangefeedScopes.kinds, 'raw.proposed', 'run.drained', 'backup.began', 'backup.restored'],
 } as const satisfies CheckInfo;
 
-interface Early extends MortalVersion {
+interface Early extends TtlVersion {
   readonly ts: number;
 }
 
 type Status = 'none' | 'equal' | 'missing' | 'stale' | 'extra';
 
-/** Why a changefeed's target lacks the upstream value of a key. See `Arrival`. */
+/** Why a changefeed's target lacks the upstream value of a key. See `TargetBacklog`. */
 type Lack = 'on-its-way' | 'overtaken' | 'wrong';
 
 class Counts {
@@ -50,8 +57,8 @@ class Counts {
   stale = 0;
   extra = 0;
 
-  comparison(): Comparison {
-    return comparisonOf((status) => this[status]);
+  comparison(): KeyComparison {
+    return keyComparisonOf((status) => this[status]);
   }
 
   clone(): Counts {
@@ -95,7 +102,7 @@ class Visible {
  * True if the version may count as expired at `at`. Allows one second: expiry is in whole seconds, and healthy clocks differ by less than
  * one.
  */
-function isOver({ expireS }: MortalVersion, at: number): boolean {
+function isOver({ expireS }: TtlVersion, at: number): boolean {
   return (expireS - 1) * US_PER_S <= at;
 }
 
@@ -103,9 +110,9 @@ function isOver({ expireS }: MortalVersion, at: number): boolean {
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
-  private readonly owed: OwedTables;
-  private readonly choices: Choices;
-  private mortal = new MortalVersions();
+  private readonly owed: ReplicatedTables;
+  private readonly choices: Forfeits;
+  private mortal = new TtlVersions();
   /** Keys that the sink deleted before their time to live was over, possibly because of a wrong clock. */
   private early = new Map<number, Early>();
   private scopes = new ChangefeedScopes();
@@ -124,8 +131,8 @@ export class DownstreamEquality extends CheckBase {
    * The backup with the latest timestamp. `tooLate` has the keys written below that timestamp after the backup began, for which its safe
    * interval was too short.
    */
-  private backup: { readonly ts: Ts; readonly cause: Cause } | null = null;
-  private tooLate: ReadonlyMap<number, Cause> = new Map();
+  private backup: { readonly ts: Ts; readonly cause: CausingCommand } | null = null;
+  private tooLate: ReadonlyMap<number, CausingCommand> = new Map();
   private changes = 0;
   private hasExpiries = false;
   /** The earliest start ts of any changefeed so far. */
@@ -143,7 +150,7 @@ export class DownstreamEquality extends CheckBase {
   /** True if clients write to both clusters, so a difference may be a change in flight in either direction. */
   private readonly isTwoWay: boolean;
 
-  constructor({ keys, writes, choices, owed, bdrMode }: Basis) {
+  constructor({ keys, writes, choices, owed, bdrMode }: SharedCheckState) {
     super(INFO, writes);
     this.isTwoWay = bdrMode;
     this.keys = keys;
@@ -154,7 +161,7 @@ export class DownstreamEquality extends CheckBase {
     this.leftBehind = new KeyTally(keys);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write) => this.onEffective(write, record.at));
     const { event } = record;
     const { kind } = event;
@@ -169,11 +176,11 @@ export class DownstreamEquality extends CheckBase {
     if (kind === 'run.drained') this.compareAtRest(record, report);
   }
 
-  onComplete(changefeed: ChangefeedId, record: TraceRecord, report: Report): void {
+  onComplete(changefeed: ChangefeedId, record: TraceRecord, report: ReportViolation): void {
     if (this.scopes.get(changefeed) !== null) this.compareAtRest(record, report);
   }
 
-  arrivals(now: SimTime): readonly Arrival[] {
+  arrivals(now: SimTime): readonly TargetBacklog[] {
     const nowS = this.expireUntil(now);
     const scopes = this.scopes.all();
     return scopes.map((scope) => {
@@ -195,7 +202,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /** Compares what readers of the two clusters get, skipped keys included. Null while there is no changefeed to compare for. */
-  comparison(now = 0): Comparison | null {
+  comparison(now = 0): KeyComparison | null {
     if (!this.hasSomethingToCompare()) return null;
     if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
     const nowS = this.expireUntil(now);
@@ -205,7 +212,7 @@ export class DownstreamEquality extends CheckBase {
       if (!this.inScope(key, scopes) && !(skips && this.wasSkipped(key))) return null;
       return this.differs(key) && !this.differsAt(key, nowS) ? null : this.status(key);
     });
-    return comparisonOf((status) => this.surveyed.count(status));
+    return keyComparisonOf((status) => this.surveyed.count(status));
   }
 
   caveats(now: SimTime): readonly Caveat[] {
@@ -221,12 +228,12 @@ export class DownstreamEquality extends CheckBase {
     return [
       {
         ...{ id: this.id, kind: 'damage', check: this.id, cause: skip.cause, size, unit: 'keys', keys },
-        says: ['damage.left-behind', size, someKeys(keys, size)],
+        says: ['damage.left-behind', size, formatFirstKeys(keys, size)],
       },
     ];
   }
 
-  clone(basis: Basis): DownstreamEquality {
+  clone(basis: SharedCheckState): DownstreamEquality {
     const copy = new DownstreamEquality(basis);
     copy.evaluations = this.evaluations;
     copy.mortal = this.mortal.clone();
@@ -251,7 +258,7 @@ export class DownstreamEquality extends CheckBase {
     return copy;
   }
 
-  private onEffective(write: Proposal, at: number): void {
+  private onEffective(write: WriteProposal, at: number): void {
     const key = this.keys.idOf(write.key);
     const before = this.status(key);
     const expireS = write.kind === 'raw.proposed' ? write.expireS : undefined;
@@ -361,7 +368,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /** Checks that a restore has every key that has not changed since the backup ts, because no changefeed that starts there will copy it. */
-  private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: Report): void {
+  private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: ReportViolation): void {
     this.restored = true;
     for (let key = 0; key < this.keys.size; key++) {
       const name = this.keys.keyOf(key);
@@ -382,7 +389,7 @@ export class DownstreamEquality extends CheckBase {
     }
   }
 
-  private compareAtRest(record: TraceRecord, report: Report): void {
+  private compareAtRest(record: TraceRecord, report: ReportViolation): void {
     // A restore without a changefeed promises nothing about later changes.
     if (this.restored && this.scopes.size === 0) return;
     this.forgive(record.at);
@@ -408,7 +415,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /** Describes the first key, in key order, that differs between the clusters. */
-  private example(): Difference {
+  private example(): KeyDifference {
     let found = -1;
     for (let key = 0; key < this.keys.size; key++) {
       const status = this.status(key);
@@ -453,7 +460,9 @@ export class DownstreamEquality extends CheckBase {
       scopes.length === 0 ||
       scopes.some(
         (scope) =>
-          wholeSpace(scope) && !this.owed.hasFilter(scope.changefeed) && scope.startTs < this.firstUpstreamTs,
+          coversAllKeys(scope) &&
+          !this.owed.hasFilter(scope.changefeed) &&
+          scope.startTs < this.firstUpstreamTs,
       )
     );
   }
@@ -472,7 +481,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   private holds(scope: Scope, key: number): boolean {
-    return scopeHolds(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
+    return scopeCovers(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
   }
 }
 

@@ -4,9 +4,9 @@ import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 
 const INFO = {
@@ -50,7 +50,7 @@ class GcSafePoint extends CheckBase {
     super(INFO, steps);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step) => {
       if (step.kind === 'txn.commit-proposed') this.onCommit(step);
     });
@@ -67,7 +67,7 @@ class GcSafePoint extends CheckBase {
       this.safePoints[event.cluster] = maxTs(this.safePoints[event.cluster], event.ts);
   }
 
-  clone({ txns }: Basis): GcSafePoint {
+  clone({ txns }: SharedCheckState): GcSafePoint {
     const copy = new GcSafePoint(txns);
     copy.commits = new Map(this.commits);
     copy.evaluations = this.evaluations;
@@ -83,7 +83,11 @@ class GcSafePoint extends CheckBase {
     this.commits.set(name, [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-kept));
   }
 
-  private onCollected(event: EventOf<'gc.rows-collected'>, record: TraceRecord, report: Report): void {
+  private onCollected(
+    event: EventOf<'gc.rows-collected'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { store, cluster, safePoint, keys, tss } = event;
     keys.forEach((key, i) => {
       const needed = this.commits.get(`${cluster} ${key}`)?.findLast((ts) => ts <= safePoint);
@@ -95,7 +99,7 @@ class GcSafePoint extends CheckBase {
   }
 
   /** Checks that no read of the past is served below a collected safe point. A store itself refuses a current read that has become too old. */
-  private onServed(event: EventOf<'read.served'>, record: TraceRecord, report: Report): void {
+  private onServed(event: EventOf<'read.served'>, record: TraceRecord, report: ReportViolation): void {
     if (!event.isOfPast || this.collected === TS_ZERO) return;
     this.evaluations++;
     const { reader, key, readTs, region, store } = event;
@@ -105,7 +109,7 @@ class GcSafePoint extends CheckBase {
     );
   }
 
-  private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
+  private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: ReportViolation): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
     // A DDL job's row has only one version, which GC never collects.
     if (safePoint === TS_ZERO || isJobChangefeed(event.changefeed)) return;

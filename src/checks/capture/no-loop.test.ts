@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import { noLoop } from './no-loop.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
-const inBothDirections = () => new Basis(undefined, true, [changefeed]);
+const inBothDirections = () => new SharedCheckState(undefined, true, [changefeed]);
 
 /** Builds a trace in which one sink commits key `a` downstream at ts 20, and the other sink then copies a commit of `key` at ts 20 upstream. */
 const bringing = (key: string) =>
@@ -15,10 +15,10 @@ const bringing = (key: string) =>
     .commitKey(key, 25, 30, 'v', { sourceTs: 20 });
 
 it('reports a copy that is carried back', () => {
-  const { violations } = judge(noLoop, bringing('a'), inBothDirections);
+  const { violations } = runCheck(noLoop, bringing('a'), inBothDirections);
   expect(violations.map(({ says }) => says)).toEqual([['no-loop.came-back', 'a', 20, 30]]);
 });
 
 it('accepts an async commit of another key that shares its ts with a copy', () => {
-  expect(judge(noLoop, bringing('b'), inBothDirections)).toMatchObject({ words: [], evaluations: 2 });
+  expect(runCheck(noLoop, bringing('b'), inBothDirections)).toMatchObject({ words: [], evaluations: 2 });
 });

@@ -1,6 +1,6 @@
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
-import { CheckBase, IdleCheck } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
+import { CheckBase, NoopCheck } from '../check.ts';
 import type { EffectiveWrites } from '../basis/effective-writes.ts';
 
 const INFO = {
@@ -26,7 +26,7 @@ class NoLoop extends CheckBase {
     super(INFO, writes);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, ({ kind, cluster, key, ts, sourceTs, region, store }, applied) => {
       if (kind === 'raw.proposed' || sourceTs === 0) return;
       this.copies.add(`${cluster} ${ts} ${key}`);
@@ -36,7 +36,7 @@ class NoLoop extends CheckBase {
     });
   }
 
-  clone({ writes }: Basis): NoLoop {
+  clone({ writes }: SharedCheckState): NoLoop {
     const copy = new NoLoop(writes);
     copy.evaluations = this.evaluations;
     copy.copies = new Set(this.copies);
@@ -46,5 +46,5 @@ class NoLoop extends CheckBase {
 
 export const noLoop: CheckSpec = {
   ...INFO,
-  create: ({ bdrMode, writes }) => (bdrMode ? new NoLoop(writes) : new IdleCheck(INFO)),
+  create: ({ bdrMode, writes }) => (bdrMode ? new NoLoop(writes) : new NoopCheck(INFO)),
 };

@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -36,7 +36,7 @@ class OwnerWrites extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'owner.elected') this.elected.set(event.process, event.revision);
     else if (event.kind === 'changefeed.persisted') this.onPersisted(event, record, report);
@@ -53,7 +53,11 @@ class OwnerWrites extends CheckBase {
     return copy;
   }
 
-  private onPersisted(event: EventOf<'changefeed.persisted'>, record: TraceRecord, report: Report): void {
+  private onPersisted(
+    event: EventOf<'changefeed.persisted'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { changefeed, process, checkpoint, fresh } = event;
     const cluster = clusterOf(process);
     // A new etcd leader traces the last writes again when it cannot know whether its predecessor did. Skip those repeats.

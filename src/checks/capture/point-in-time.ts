@@ -2,19 +2,19 @@ import { hash32 } from '../../base/hash.ts';
 import { nameOfJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { POINTS_IN_REACH } from '../../model/recovery.ts';
+import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Cause } from '../../model/verdict.ts';
-import type { Choices } from '../basis/choices.ts';
-import type { Basis, PlannedChangefeed } from '../basis/basis.ts';
-import { changefeedHolds } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
-import { CheckBase, IdleCheck } from '../check.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { CausingCommand } from '../../model/verdict.ts';
+import type { Forfeits } from '../basis/choices.ts';
+import type { SharedCheckState, PlannedChangefeed } from '../basis/basis.ts';
+import { changefeedCovers } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
+import { CheckBase, NoopCheck } from '../check.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'point-in-time',
@@ -47,7 +47,7 @@ class Past {
   private versions = new Map<number, readonly Version[]>();
 
   /** Adds a version of the key, and drops the versions that no read at or after `horizon` can see. */
-  write(key: number, { ts, value }: Proposal, horizon: Ts): void {
+  write(key: number, { ts, value }: WriteProposal, horizon: Ts): void {
     const before = this.versions.get(key) ?? [];
     const at = before.findLastIndex((each) => each.ts <= ts) + 1;
     const all = before.toSpliced(at, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
@@ -79,7 +79,7 @@ interface Claim extends SyncpointPair {
 class PointInTime extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
-  private readonly owed: OwedTables;
+  private readonly owed: ReplicatedTables;
   private upstream = new Past();
   private downstream = new Past();
   /** The newest syncpoints of each changefeed. `logged` has the checkpoint of its redo log. */
@@ -97,11 +97,12 @@ class PointInTime extends CheckBase {
    * Timestamp ranges in which `cdc redo apply` has passed the barriers of syncpoints. Syncpoints that the changefeed later writes in such a
    * range are wrong.
    */
-  private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: Cause }[] = [];
-  private readonly choices: Choices;
+  private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: CausingCommand }[] =
+    [];
+  private readonly choices: Forfeits;
 
   constructor(
-    { keys, writes, choices, owed }: Basis,
+    { keys, writes, choices, owed }: SharedCheckState,
     private changefeeds: readonly PlannedChangefeed[],
   ) {
     super(INFO, writes);
@@ -111,14 +112,14 @@ class PointInTime extends CheckBase {
     this.owed = owed;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const { event } = record;
     switch (event.kind) {
       case 'syncpoint.written':
         this.points.set(
           event.changefeed,
-          [...(this.points.get(event.changefeed) ?? []), event].slice(-POINTS_IN_REACH),
+          [...(this.points.get(event.changefeed) ?? []), event].slice(-FLASHBACK_SYNCPOINTS_MAX),
         );
         this.compare(event, this.records(), record, report);
         return;
@@ -152,7 +153,7 @@ class PointInTime extends CheckBase {
     }
   }
 
-  clone(basis: Basis): PointInTime {
+  clone(basis: SharedCheckState): PointInTime {
     const copy = new PointInTime(basis, this.changefeeds);
     copy.evaluations = this.evaluations;
     copy.upstream = this.upstream.clone();
@@ -167,7 +168,7 @@ class PointInTime extends CheckBase {
   }
 
   /** Records a write, and re-checks each syncpoint or recovery whose snapshot it changes by being at or below that snapshot's timestamp. */
-  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     if (!isRecordKey(write.key)) return;
     const side = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
     (write.cluster === 'upstream' ? this.upstream : this.downstream).write(
@@ -192,7 +193,7 @@ class PointInTime extends CheckBase {
   private compareSchema(
     { way, claimedTs }: EventOf<'recovery.ended'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const changefeed = this.changefeeds.find(({ id }) => id === this.recovering);
     if (changefeed === undefined) return;
@@ -212,7 +213,7 @@ class PointInTime extends CheckBase {
   private onStatements(
     { changefeed, keys, tss }: EventOf<'sql.committed'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     if (!this.changefeeds.some(({ id, redo }) => id === changefeed && redo !== undefined)) return;
     for (const [i, key] of keys.entries()) {
@@ -241,14 +242,14 @@ class PointInTime extends CheckBase {
   private compare(
     { changefeed, primaryTs, secondaryTs }: Claim,
     keys: readonly string[],
-    where: Omit<Applied, 'store'>,
-    report: Report,
+    where: Omit<FirstApply, 'store'>,
+    report: ReportViolation,
   ): void {
     const found = this.changefeeds.find(({ id }) => id === changefeed);
     // Nobody reads a table that was dropped or truncated by then.
     const owed = keys.filter(
       (key) =>
-        (found === undefined || changefeedHolds(found, key, primaryTs, this.owed)) &&
+        (found === undefined || changefeedCovers(found, key, primaryTs, this.owed)) &&
         !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += owed.length;
@@ -268,5 +269,5 @@ class PointInTime extends CheckBase {
 
 export const pointInTime: CheckSpec = {
   ...INFO,
-  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new IdleCheck(INFO)),
+  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new NoopCheck(INFO)),
 };

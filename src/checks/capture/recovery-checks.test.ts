@@ -3,7 +3,7 @@ import { encodeJob, initialTables } from '../../model/catalogue.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import type { CheckSpec } from '../check.ts';
 import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { downstreamEquality } from './downstream-equality.ts';
@@ -19,7 +19,7 @@ const ts = (n: number) => n as Ts;
 
 /** Returns the violations that a check finds in a trace. The check is cloned before each record, to test `clone` too. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
-  let basis = new Basis(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
+  let basis = new SharedCheckState(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
   let check = spec.create(basis);
   const found: string[] = [];
   for (const record of records) {

@@ -2,13 +2,13 @@ import { isJobKey, isRecordKey, jobKey } from '../../model/record-key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { changefeedHolds } from '../basis/basis.ts';
-import type { PlannedChangefeed, Basis } from '../basis/basis.ts';
+import { changefeedCovers } from '../basis/basis.ts';
+import type { PlannedChangefeed, SharedCheckState } from '../basis/basis.ts';
 import { isRemoval } from '../basis/changefeed-scopes.ts';
-import { CheckBase, IdleCheck } from '../check.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import { CheckBase, NoopCheck } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'redo-coverage',
@@ -59,10 +59,10 @@ class Log {
 
 class RedoCoverage extends CheckBase {
   private readonly writes: EffectiveWrites;
-  private readonly owed: OwedTables;
+  private readonly owed: ReplicatedTables;
 
   constructor(
-    { writes, owed }: Basis,
+    { writes, owed }: SharedCheckState,
     private logs: readonly Log[],
   ) {
     super(INFO, writes);
@@ -70,7 +70,7 @@ class RedoCoverage extends CheckBase {
     this.owed = owed;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const { event } = record;
     if (event.kind === 'recovery.reversed') this.logs = [];
@@ -109,7 +109,7 @@ class RedoCoverage extends CheckBase {
     }
   }
 
-  clone(basis: Basis): RedoCoverage {
+  clone(basis: SharedCheckState): RedoCoverage {
     const copy = new RedoCoverage(
       basis,
       this.logs.map((log) => log.clone()),
@@ -118,12 +118,12 @@ class RedoCoverage extends CheckBase {
     return copy;
   }
 
-  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     const { cluster, key, ts, sourceTs } = write;
     for (const log of this.logs) {
       if (
         !isRecordKey(key) ||
-        !changefeedHolds(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
+        !changefeedCovers(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
       )
         continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
@@ -135,10 +135,10 @@ class RedoCoverage extends CheckBase {
     { changefeed, resolved }: Log,
     key: string,
     ts: Ts,
-    where: Omit<Applied, 'store'>,
-    report: Report,
+    where: Omit<FirstApply, 'store'>,
+    report: ReportViolation,
     /** The downstream write; absent if the target is a SQL database. */
-    write?: Proposal,
+    write?: WriteProposal,
   ): void {
     this.evaluations++;
     if (ts <= resolved) return;
@@ -146,7 +146,7 @@ class RedoCoverage extends CheckBase {
     report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says));
   }
 
-  private onReached(log: Log, resolved: Ts, record: TraceRecord, report: Report): void {
+  private onReached(log: Log, resolved: Ts, record: TraceRecord, report: ReportViolation): void {
     log.resolved = maxTs(log.resolved, resolved);
     this.evaluations++;
     const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
@@ -160,7 +160,7 @@ class RedoCoverage extends CheckBase {
       ({ key, ts }) =>
         ts > log.checkpoint &&
         !this.writes.isLate(key, ts) &&
-        (isJobKey(key) || changefeedHolds(log.changefeed, key, ts, this.owed)),
+        (isJobKey(key) || changefeedCovers(log.changefeed, key, ts, this.owed)),
     );
     if (lacking !== undefined)
       report(
@@ -174,7 +174,12 @@ class RedoCoverage extends CheckBase {
       );
   }
 
-  private onDeleted({ files, checkpoint }: Log, path: string, record: TraceRecord, report: Report): void {
+  private onDeleted(
+    { files, checkpoint }: Log,
+    path: string,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const newest = files.get(path);
     if (newest === undefined) return;
     files.delete(path);
@@ -190,6 +195,6 @@ export const redoCoverage: CheckSpec = {
     const logs = basis.changefeeds
       .filter(({ redo }) => redo !== undefined)
       .map((changefeed) => new Log(changefeed));
-    return logs.length > 0 ? new RedoCoverage(basis, logs) : new IdleCheck(INFO);
+    return logs.length > 0 ? new RedoCoverage(basis, logs) : new NoopCheck(INFO);
   },
 };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../model/trace.ts';
 import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { targetCompleteness } from './target-completeness.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 const CHANGEFEED = { kind: 'changefeed.state-changed', changefeed: 'cf-1' } as const;
 const REMOVED: TraceEvent = { ...CHANGEFEED, state: 'removed', reason: ['feed.set-by-operator', 'removed'] };
@@ -29,6 +29,8 @@ test.each([
       .subscribed(1, 1, 12, ['', ''], 25)
       .write('late', 30)
       .checkpoint(30);
-    expect(judge(check, after).words.map((words) => /\b(early|gap|late)\b/.exec(words)?.[1])).toEqual(lost);
+    expect(runCheck(check, after).words.map((words) => /\b(early|gap|late)\b/.exec(words)?.[1])).toEqual(
+      lost,
+    );
   },
 );

@@ -1,4 +1,4 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -6,13 +6,13 @@ import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
-import { SilentStores } from './silent-stores.ts';
-import type { StandingLock } from './standing-locks.ts';
-import { StandingLocks } from './standing-locks.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
+import { CheckLeaderDelays } from './silent-stores.ts';
+import type { PrewriteLock } from './standing-locks.ts';
+import { PrewriteLocks } from './standing-locks.ts';
 import { storeName } from '../basis/store-name.ts';
 
 const INFO = {
@@ -74,7 +74,7 @@ class ResolvedTsProgress extends CheckBase {
   /** When the last disturbance of the whole system ended. `storeCalmSince` has the same for each store, and `leaders` for each Region. */
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
-  private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
+  private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
   private down: readonly (StoreId | null)[] = [];
   private newestRegion: RegionId = 0;
   private grantedAt = new Map<StoreId, SimTime>();
@@ -87,30 +87,30 @@ class ResolvedTsProgress extends CheckBase {
   private anyGrantedAt: SimTime = 0;
   private pdBackAt: SimTime = 0;
   /** When each write was proposed that its store has not applied yet: by store, then by log entry, oldest first. */
-  private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
+  private inFlight = new Map<StoreId, InFlightMap<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
-  private locks = new StandingLocks('upstream');
+  private locks = new PrewriteLocks('upstream');
   /**
    * The locks in the downstream cluster, which an undo subscribes to and in which a dead sink may have left some. They excuse their
    * Region's stall, and are never reported.
    */
-  private downstreamLocks = new StandingLocks('recovery');
+  private downstreamLocks = new PrewriteLocks('recovery');
   private downstreamStores: readonly StoreId[] = [];
-  private silent: SilentStores;
+  private silent: CheckLeaderDelays;
   /** Locks that were reported, by start ts and key. */
   private reported = new Set<string>();
   /** The newest key range of each Region. */
-  private readonly ranges: ByRegion<KeyRange & { readonly version: number }>;
+  private readonly ranges: RegionColumn<KeyRange & { readonly version: number }>;
 
-  constructor(private readonly basis: Basis) {
+  constructor(private readonly basis: SharedCheckState) {
     super(INFO, basis.txns);
     this.leaders = basis.rows.byRegion(`${INFO.id} leaders`);
     this.ranges = basis.rows.byRegion(`${INFO.id} ranges`);
-    this.silent = new SilentStores(basis.rows);
+    this.silent = new CheckLeaderDelays(basis.rows);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.locks.observe(record, this.basis.txns);
     this.downstreamLocks.observe(record, this.basis.txns);
     const event = record.event;
@@ -166,7 +166,7 @@ class ResolvedTsProgress extends CheckBase {
       case 'raw.proposed':
         if (event.cluster === 'upstream') {
           let list = this.inFlight.get(event.store);
-          if (list === undefined) this.inFlight.set(event.store, (list = new InFlight<number, SimTime>()));
+          if (list === undefined) this.inFlight.set(event.store, (list = new InFlightMap<number, SimTime>()));
           list.set(entryOf(event.region, event.index), at);
         }
         return;
@@ -203,7 +203,7 @@ class ResolvedTsProgress extends CheckBase {
     }
   }
 
-  clone(basis: Basis): ResolvedTsProgress {
+  clone(basis: SharedCheckState): ResolvedTsProgress {
     const copy = new ResolvedTsProgress(basis);
     copy.evaluations = this.evaluations;
     copy.subscriptions = new Map(this.subscriptions);
@@ -216,7 +216,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.clientGrantedAt = this.clientGrantedAt;
     copy.anyGrantedAt = this.anyGrantedAt;
     copy.pdBackAt = this.pdBackAt;
-    for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlight(list));
+    for (const [store, list] of this.inFlight) copy.inFlight.set(store, new InFlightMap(list));
     copy.orphans = new Map(this.orphans);
     copy.locks = this.locks.clone();
     copy.downstreamLocks = this.downstreamLocks.clone();
@@ -252,14 +252,14 @@ class ResolvedTsProgress extends CheckBase {
     for (let i = 0; i < event.terms.length; i++) list.delete(entryOf(event.region, event.from + i));
   }
 
-  private noticeSlowWrites(store: StoreId, list: InFlight<number, SimTime>, at: SimTime): void {
+  private noticeSlowWrites(store: StoreId, list: InFlightMap<number, SimTime>, at: SimTime): void {
     for (const oldest of list.values()) {
       if (at - oldest > RECENT_US) this.storeCalmSince.set(store, at);
       return;
     }
   }
 
-  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
+  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
     const { store, regions, requestIds } = event;
     for (let i = 0; i < regions.length; i++) {
       const name = nameOf({ store, region: regions[i] as RegionId, requestId: requestIds[i] as number });
@@ -271,7 +271,7 @@ class ResolvedTsProgress extends CheckBase {
     this.judgeOrphans(record, report);
   }
 
-  private judgeOrphans(record: TraceRecord, report: Report): void {
+  private judgeOrphans(record: TraceRecord, report: ReportViolation): void {
     for (const [name, since] of this.orphans) {
       const known = this.subscriptions.get(name);
       if (known === undefined || !this.isCalm(known.store, since, record.at)) continue;
@@ -286,7 +286,7 @@ class ResolvedTsProgress extends CheckBase {
   private judge(
     { region, store }: { readonly region: RegionId; readonly store: StoreId },
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { at } = record;
     this.noticeSlowWrites(store, this.inFlight.get(store) ?? NONE, at);
@@ -314,7 +314,7 @@ class ResolvedTsProgress extends CheckBase {
     }
   }
 
-  private oldestLockOf(region: RegionId, isUpstream: boolean): StandingLock | null {
+  private oldestLockOf(region: RegionId, isUpstream: boolean): PrewriteLock | null {
     const range = this.ranges.get(region);
     return range === undefined ? null : (isUpstream ? this.locks : this.downstreamLocks).oldestIn(range);
   }
@@ -324,11 +324,11 @@ class ResolvedTsProgress extends CheckBase {
    * capture needs to find that it does not.
    */
   private judgeLock(
-    lock: StandingLock,
+    lock: PrewriteLock,
     { store, region }: Subscription,
     since: SimTime,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { at } = record;
     const name = `${lock.startTs} ${lock.key}`;
@@ -386,7 +386,7 @@ class ResolvedTsProgress extends CheckBase {
   }
 }
 
-const NONE = new InFlight<number, SimTime>();
+const NONE = new InFlightMap<number, SimTime>();
 
 function nameOf(event: {
   readonly store: StoreId;

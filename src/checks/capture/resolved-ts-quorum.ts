@@ -2,7 +2,7 @@ import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -51,7 +51,7 @@ class ResolvedTsQuorum extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     switch (event.kind) {
       case 'tso.granted':
@@ -108,7 +108,7 @@ class ResolvedTsQuorum extends CheckBase {
     this.beliefs.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...news }));
   }
 
-  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
+  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
     const { store, ts, regions } = event;
     const grantedAt = this.grantedAt(ts);
     if (grantedAt === null) return;

@@ -7,10 +7,10 @@ import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SubscriptionState } from '../../model/words/violations/capture.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import { RangeMap } from '../basis/range-map.ts';
 
 const INFO = {
@@ -73,14 +73,14 @@ class ResolvedTsSafety extends CheckBase {
   /** The subscriptions by store, then by `region/request`. */
   private subscriptions = new Map<StoreId, Map<string, Subscription>>();
   /** Writes that another store has applied and their proposer has not yet: by Region, then log index. */
-  private behind = new Map<RegionId, Map<number, readonly Proposal[]>>();
+  private behind = new Map<RegionId, Map<number, readonly WriteProposal[]>>();
 
-  constructor({ writes }: Basis) {
+  constructor({ writes }: SharedCheckState) {
     super(INFO, writes);
     this.writes = writes;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const event = record.event;
     switch (event.kind) {
@@ -128,7 +128,7 @@ class ResolvedTsSafety extends CheckBase {
     }
   }
 
-  clone(basis: Basis): ResolvedTsSafety {
+  clone(basis: SharedCheckState): ResolvedTsSafety {
     const copy = new ResolvedTsSafety(basis);
     copy.evaluations = this.evaluations;
     copy.claims = this.claims.clone();
@@ -141,7 +141,7 @@ class ResolvedTsSafety extends CheckBase {
 
   /* ---- writes ------------------------------------------------------------------------------------- */
 
-  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     if (applied.store !== write.store) {
       const list = nested(this.behind, write.region);
@@ -150,13 +150,17 @@ class ResolvedTsSafety extends CheckBase {
     this.judge(this.claims, write, applied, applied.store, report);
   }
 
-  private onProposerApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
+  private onProposerApplied(
+    event: EventOf<'raft.applied'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const list = this.behind.get(event.region);
     if (list === undefined || list.size === 0) return;
     const end = event.from + event.terms.length - 1;
     for (const [index, writes] of [...list]) {
       if (index < event.from || index > end) continue;
-      const left: Proposal[] = [];
+      const left: WriteProposal[] = [];
       for (const write of writes) {
         const claims = this.claimsOf.get(event.store);
         if (write.store !== event.store) left.push(write);
@@ -169,10 +173,10 @@ class ResolvedTsSafety extends CheckBase {
 
   private judge(
     claims: RangeMap<Claim>,
-    write: Proposal,
+    write: WriteProposal,
     where: { readonly at: SimTime; readonly n: number },
     store: StoreId,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const claim = claims.at(encodeRawKey(write.key));
     if (claim === null) return;
@@ -207,7 +211,11 @@ class ResolvedTsSafety extends CheckBase {
     });
   }
 
-  private onInitialized(event: EventOf<'cdc.initialized'>, record: TraceRecord, report: Report): void {
+  private onInitialized(
+    event: EventOf<'cdc.initialized'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const subscriptions = nested(this.subscriptions, event.store);
     const name = nameOf(event.region, event.requestId);
     const known = subscriptions.get(name);
@@ -223,7 +231,7 @@ class ResolvedTsSafety extends CheckBase {
     report(this.violation(record, region, store, says));
   }
 
-  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
+  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
     const { store, ts, regions, requestIds } = event;
     const subscriptions = nested(this.subscriptions, store);
     const locals = this.locals.get(store);
@@ -252,7 +260,7 @@ class ResolvedTsSafety extends CheckBase {
     }
   }
 
-  private onSent(event: EventOf<'cdc.sent'>, record: TraceRecord, report: Report): void {
+  private onSent(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
     const known = this.subscriptions.get(event.store)?.get(nameOf(event.region, event.requestId));
     if (known === undefined) return;
     this.evaluations++;

@@ -1,23 +1,23 @@
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
-import type { ByPeer, RegionRows } from '../basis/region-rows.ts';
+import type { PeerColumn, RegionStateTable } from '../basis/region-rows.ts';
 import { storeName } from '../basis/store-name.ts';
 
 /**
  * Determines whether a round of CheckLeader had to wait for its time-out. One round covers all Regions of a store, so one Region whose
  * majority depends on an unresponsive store holds back the others too (tikv: components/resolved_ts/src/advance.rs).
  */
-export class SilentStores {
+export class CheckLeaderDelays {
   /** The voters of a Region, as each of its stores knows them. */
-  private readonly voters: ByPeer<readonly StoreId[]>;
+  private readonly voters: PeerColumn<readonly StoreId[]>;
   /** By Region and asking store: the stores whose last answer to its CheckLeader was a refusal. */
-  private readonly refusers: ByPeer<readonly StoreId[]>;
+  private readonly refusers: PeerColumn<readonly StoreId[]>;
   /** When a CheckLeader request or its response was last lost or held up, by `ASKER>ASKED`. */
   private lostAt = new Map<string, SimTime>();
   private paused: readonly ProcessId[] = [];
 
-  constructor(rows: RegionRows) {
+  constructor(rows: RegionStateTable) {
     this.voters = rows.byPeer('silent-stores voters');
     this.refusers = rows.byPeer('silent-stores refusers');
   }
@@ -67,8 +67,8 @@ export class SilentStores {
     return isWaiting && lacksMajority;
   }
 
-  clone(rows: RegionRows): SilentStores {
-    const copy = new SilentStores(rows);
+  clone(rows: RegionStateTable): CheckLeaderDelays {
+    const copy = new CheckLeaderDelays(rows);
     copy.lostAt = new Map(this.lostAt);
     copy.paused = this.paused;
     return copy;

@@ -1,9 +1,9 @@
 import type { CaptureId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'single-writer',
@@ -40,12 +40,12 @@ class SingleWriter extends CheckBase {
   private turns = new Map<string, number>();
   private writers = new Map<string, Writer>();
 
-  constructor({ writes }: Basis) {
+  constructor({ writes }: SharedCheckState) {
     super(INFO, writes);
     this.writes = writes;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const event = record.event;
     if (event.kind === 'sink.sent') {
@@ -61,7 +61,7 @@ class SingleWriter extends CheckBase {
     }
   }
 
-  clone(basis: Basis): SingleWriter {
+  clone(basis: SharedCheckState): SingleWriter {
     const copy = new SingleWriter(basis);
     copy.evaluations = this.evaluations;
     copy.sent = new Map(this.sent);
@@ -72,9 +72,9 @@ class SingleWriter extends CheckBase {
   }
 
   private onEffective(
-    write: Proposal,
+    write: WriteProposal,
     applied: { readonly at: SimTime; readonly n: number },
-    report: Report,
+    report: ReportViolation,
   ): void {
     if (write.cluster !== 'recovery') return;
     const sent = this.sent.get(write.request);

@@ -1,6 +1,6 @@
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -30,7 +30,7 @@ class SinkOrder extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     switch (event.kind) {
       case 'span.table-state':
@@ -62,7 +62,7 @@ class SinkOrder extends CheckBase {
     return fresh;
   }
 
-  private onWrote(event: EventOf<'sink.wrote'>, record: TraceRecord, report: Report): void {
+  private onWrote(event: EventOf<'sink.wrote'>, record: TraceRecord, report: ReportViolation): void {
     const { capture, span, key, ts } = event;
     const pipeline = this.pipelines.get(nameOf(event));
     if (pipeline === undefined) return;

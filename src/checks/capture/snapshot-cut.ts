@@ -6,11 +6,11 @@ import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'snapshot-cut',
@@ -64,7 +64,7 @@ const NOTHING: Recent = { writes: [], forgotten: 0 };
 
 class SnapshotCut extends CheckBase {
   private readonly writes: EffectiveWrites;
-  private readonly recent: ByRegion<Recent>;
+  private readonly recent: RegionColumn<Recent>;
   /** The open subscriptions by `store/region/request`. `ofRegion` lists those keys for each Region. */
   private subscriptions = new Map<string, Subscription>();
   private ofRegion = new Map<RegionId, readonly string[]>();
@@ -72,7 +72,7 @@ class SnapshotCut extends CheckBase {
   /** True if writes of both clusters are tracked, because a recovery tool may subscribe to the downstream cluster too. */
   private readonly both: boolean;
 
-  constructor({ rows, writes, hasPoints }: Basis) {
+  constructor({ rows, writes, hasPoints }: SharedCheckState) {
     super(INFO, writes);
     this.recent = rows.byRegion(INFO.id, (recent) => ({
       writes: recent.writes.slice(),
@@ -82,7 +82,7 @@ class SnapshotCut extends CheckBase {
     this.both = hasPoints;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write) => this.onEffective(write));
     const event = record.event;
     switch (event.kind) {
@@ -122,7 +122,7 @@ class SnapshotCut extends CheckBase {
     }
   }
 
-  clone(basis: Basis): SnapshotCut {
+  clone(basis: SharedCheckState): SnapshotCut {
     const copy = new SnapshotCut(basis);
     copy.evaluations = this.evaluations;
     for (const [name, each] of this.subscriptions)
@@ -131,7 +131,7 @@ class SnapshotCut extends CheckBase {
     return copy;
   }
 
-  private onEffective(write: Proposal): void {
+  private onEffective(write: WriteProposal): void {
     if (write.cluster !== 'upstream' && !this.both) return;
     const { region, index, key, ts } = write;
     const entry: Write = { index, key, ts, marked: 'source' in write };
@@ -160,7 +160,7 @@ class SnapshotCut extends CheckBase {
     this.subscriptions.set(name, { ...known, cut: event.index, partial, expected });
   }
 
-  private onDelta(event: EventOf<'cdc.sent'>, record: TraceRecord, report: Report): void {
+  private onDelta(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
     const name = nameOf(event);
     const known = this.subscriptions.get(name);
     if (known === undefined) return;
@@ -180,7 +180,7 @@ class SnapshotCut extends CheckBase {
     known.expected.splice(0, at + 1);
   }
 
-  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: Report): void {
+  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
     const { store, regions, requestIds, ts } = event;
     for (let i = 0; i < regions.length; i++) {
       const subscription = { store, region: regions[i] as RegionId, requestId: requestIds[i] as number };

@@ -8,7 +8,7 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 
-export interface StandingLock {
+export interface PrewriteLock {
   readonly key: string;
   readonly primary: string;
   readonly startTs: Ts;
@@ -19,8 +19,8 @@ export interface StandingLock {
 }
 
 /** The prewrite locks that currently exist in one cluster, with the time at which each was written: by user key, oldest first. */
-export class StandingLocks {
-  private locks = new Map<string, StandingLock>();
+export class PrewriteLocks {
+  private locks = new Map<string, PrewriteLock>();
 
   constructor(private readonly cluster: ClusterName) {}
 
@@ -40,13 +40,13 @@ export class StandingLocks {
   }
 
   /** Returns the oldest lock in a range of encoded keys; null if there is none. */
-  oldestIn(range: KeyRange): StandingLock | null {
+  oldestIn(range: KeyRange): PrewriteLock | null {
     for (const lock of this.locks.values()) if (rangeContains(range, encodeRawKey(lock.key))) return lock;
     return null;
   }
 
-  clone(): StandingLocks {
-    const copy = new StandingLocks(this.cluster);
+  clone(): PrewriteLocks {
+    const copy = new PrewriteLocks(this.cluster);
     copy.locks = new Map(this.locks);
     return copy;
   }

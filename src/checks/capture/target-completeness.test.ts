@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { targetCompleteness } from './target-completeness.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 const changefeed = (sink?: string) =>
   new TraceBuilder().queued('cf-2', sink).subscribed(1, 1, 12, ['', ''], 5, 'cf-2');
 
 test('accepts a checkpoint behind which every change is in the queue, whatever its order and however often', () => {
-  const verdict = judge(
+  const verdict = runCheck(
     targetCompleteness,
     changefeed()
       .write('a', 10)
@@ -20,7 +20,7 @@ test('accepts a checkpoint behind which every change is in the queue, whatever i
 });
 
 test('reports each change that a checkpoint passed over', () => {
-  const verdict = judge(
+  const verdict = runCheck(
     targetCompleteness,
     changefeed()
       .write('a', 10)
@@ -37,9 +37,9 @@ test('reports each change that a checkpoint passed over', () => {
 });
 
 test('owes nothing from before the start, nor raw keys to a target of tables, nor anything to a black hole', () => {
-  expect(judge(targetCompleteness, changefeed().write('a', 5).checkpoint(30, 'cf-2')).words).toEqual([]);
+  expect(runCheck(targetCompleteness, changefeed().write('a', 5).checkpoint(30, 'cf-2')).words).toEqual([]);
   for (const sink of ['s3://b/p?protocol=csv', 'blackhole://'])
-    expect(judge(targetCompleteness, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words).toEqual(
-      [],
-    );
+    expect(
+      runCheck(targetCompleteness, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words,
+    ).toEqual([]);
 });

@@ -1,32 +1,32 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { isRowKey, tableOfKey } from '../../model/record-key.ts';
-import { hullOf, rangeContains } from '../../model/region.ts';
+import { coveringRange, rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { Choices } from '../basis/choices.ts';
-import { targetOf } from '../basis/choices.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { Forfeits } from '../basis/choices.ts';
+import { sinkTargetOf } from '../basis/choices.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 import { KeyTally } from '../basis/key-tally.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 import type {
-  Arrival,
+  TargetBacklog,
   CheckInfo,
   CheckSpec,
-  Comparison,
-  RecordFor,
-  Report,
+  KeyComparison,
+  CheckedRecord,
+  ReportViolation,
   TargetComparison,
 } from '../check.ts';
-import { CheckBase, comparisonOf } from '../check.ts';
-import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import { CheckBase, keyComparisonOf } from '../check.ts';
+import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'target-completeness',
@@ -52,7 +52,7 @@ const INFO = {
 type Status = 'equal' | 'missing' | 'stale' | 'extra';
 
 interface Skipped {
-  readonly cause: Cause;
+  readonly cause: CausingCommand;
   readonly changes: number;
   readonly keys: ReadonlySet<string>;
   readonly named: readonly string[];
@@ -116,15 +116,15 @@ class TargetCompleteness extends CheckBase {
   private left = new Map<string, Debt>();
   private changefeeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
-  private readonly owed: OwedTables;
+  private readonly owed: ReplicatedTables;
   private readonly keys: KeyTable;
-  private readonly choices: Choices;
+  private readonly choices: Forfeits;
   /** By key, the timestamp of its newest upstream version; negated if that version is a delete. */
   private newest = new NumberChunks();
   /** The rows that exist upstream, by table. */
   private readonly rows: KeyTally<number>;
 
-  constructor({ keys, writes, choices, owed }: Basis) {
+  constructor({ keys, writes, choices, owed }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
@@ -138,7 +138,7 @@ class TargetCompleteness extends CheckBase {
   }
 
   /** Returns how far each changefeed's target is from upstream. Leaves out changefeeds that have not subscribed yet, whose range is unknown. */
-  arrivals(): readonly Arrival[] {
+  arrivals(): readonly TargetBacklog[] {
     return this.targets()
       .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
       .map(({ changefeed, missing, stale, extra }) => {
@@ -170,13 +170,13 @@ class TargetCompleteness extends CheckBase {
         {
           ...{ id: `${this.id}/skipped/${changefeed}`, kind: 'damage', check: this.id, cause },
           ...{ size: changes, unit: 'changes', keys },
-          says: ['damage.skipped', changefeed, changes, count, someKeys(keys, count)],
+          says: ['damage.skipped', changefeed, changes, count, formatFirstKeys(keys, count)],
         },
       ];
     });
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write) => this.onEffective(write));
     const { event } = record;
     switch (event.kind) {
@@ -221,7 +221,7 @@ class TargetCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: Basis): TargetCompleteness {
+  clone(basis: SharedCheckState): TargetCompleteness {
     const copy = new TargetCompleteness(basis);
     copy.evaluations = this.evaluations;
     for (const [id, debt] of this.debts) copy.debts.set(id, debt.clone());
@@ -231,7 +231,7 @@ class TargetCompleteness extends CheckBase {
     return copy;
   }
 
-  private compare(changefeed: ChangefeedId, debt: Debt): Comparison {
+  private compare(changefeed: ChangefeedId, debt: Debt): KeyComparison {
     const { range, scanned, shown, tablesOnly, tally } = debt;
     const startTs = debt.firstStartTs ?? debt.startTs;
     tally.update([range?.startKey, range?.endKey, startTs, scanned, ...this.owed.inputs], (id) => {
@@ -246,7 +246,7 @@ class TargetCompleteness extends CheckBase {
       if (there === 0) return 'missing';
       return there < newest ? 'stale' : 'equal';
     });
-    return comparisonOf((status) => tally.count(status));
+    return keyComparisonOf((status) => tally.count(status));
   }
 
   private holds(changefeed: ChangefeedId, subscribed: KeyRange, key: string, ts: number): boolean {
@@ -261,10 +261,10 @@ class TargetCompleteness extends CheckBase {
     if (!spec.ok || !('server' in spec.value)) return;
     const debt = new Debt(sink, !takesRawKeys(spec.value), this.keys);
     this.debts.set(changefeed, debt);
-    const before = this.left.get(targetOf(sink));
+    const before = this.left.get(sinkTargetOf(sink));
     if (before === undefined || before.range === null) return;
     const { range } = before;
-    this.left.delete(targetOf(sink));
+    this.left.delete(sinkTargetOf(sink));
     debt.owed = before.owed.filter(
       ({ key }) => rangeContains(range, encodeRawKey(key)) && (!debt.tablesOnly || isRowKey(key)),
     );
@@ -275,7 +275,7 @@ class TargetCompleteness extends CheckBase {
 
   private end(changefeed: ChangefeedId): void {
     const debt = this.debts.get(changefeed);
-    if (debt !== undefined) this.left.set(targetOf(debt.sink), debt);
+    if (debt !== undefined) this.left.set(sinkTargetOf(debt.sink), debt);
     this.debts.delete(changefeed);
   }
 
@@ -291,11 +291,11 @@ class TargetCompleteness extends CheckBase {
     if (debt === undefined) return;
     this.changefeeds.set(requestId, changefeed);
     const { range, startTs } = debt;
-    debt.range = range === null ? { startKey, endKey } : hullOf(range, { startKey, endKey });
+    debt.range = range === null ? { startKey, endKey } : coveringRange(range, { startKey, endKey });
     if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;
   }
 
-  private onEffective({ cluster, key, ts, value }: Proposal): void {
+  private onEffective({ cluster, key, ts, value }: WriteProposal): void {
     if (cluster !== 'upstream') return;
     const id = this.keys.idOf(key);
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
@@ -337,13 +337,18 @@ class TargetCompleteness extends CheckBase {
     );
     if (cause === undefined || lost.length === 0) return;
     const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
-    debt.skipped = { cause, changes: (skipped?.changes ?? 0) + lost.length, keys, named: keysNamed(keys) };
+    debt.skipped = {
+      cause,
+      changes: (skipped?.changes ?? 0) + lost.length,
+      keys,
+      named: firstKeysSorted(keys),
+    };
   }
 
   private onCheckpoint(
     { changefeed, checkpoint }: EventOf<'changefeed.checkpoint'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const debt = this.debts.get(changefeed);
     if (debt === undefined) return;

@@ -1,9 +1,9 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { CheckBase } from '../check.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 
 const INFO = {
   id: 'watermark-order',
@@ -34,7 +34,7 @@ class WatermarkOrder extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'owner.elected') {
       if (event.revision > this.owner.revision) this.owner = event;
@@ -100,5 +100,6 @@ class WatermarkOrder extends CheckBase {
 
 export const watermarkOrder: CheckSpec = {
   ...INFO,
-  create: ({ changefeeds }) => new WatermarkOrder(changefeeds.filter(hasPrecautions).map(({ id }) => id)),
+  create: ({ changefeeds }) =>
+    new WatermarkOrder(changefeeds.filter(hasSyncpointsOrRedo).map(({ id }) => id)),
 };

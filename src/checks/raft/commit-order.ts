@@ -1,10 +1,10 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByPeer } from '../basis/region-rows.ts';
+import type { PeerColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'commit-order',
@@ -35,14 +35,14 @@ interface Position {
 }
 
 class CommitOrder extends CheckBase {
-  private readonly positions: ByPeer<Position>;
+  private readonly positions: PeerColumn<Position>;
 
-  constructor({ rows }: Basis) {
+  constructor({ rows }: SharedCheckState) {
     super(INFO);
     this.positions = rows.byPeer(INFO.id, (position) => ({ ...position }));
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     const { region, store } = event;
     const at = this.positions.get(region, store) ?? this.begin(region, store, 0, 0, 0);
@@ -83,7 +83,7 @@ class CommitOrder extends CheckBase {
     }
   }
 
-  clone(basis: Basis): CommitOrder {
+  clone(basis: SharedCheckState): CommitOrder {
     const copy = new CommitOrder(basis);
     copy.evaluations = this.evaluations;
     return copy;

@@ -1,6 +1,6 @@
 import type { PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -25,7 +25,7 @@ class ElectionSafety extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     // Forget the leaders after an unsafe recovery: the lost replicas may have been in terms that the survivors reach only now.
     if (event.kind === 'raft.forced') this.leaders.delete(event.region);
@@ -41,7 +41,7 @@ class ElectionSafety extends CheckBase {
     return copy;
   }
 
-  private onLeader(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
+  private onLeader(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: ReportViolation): void {
     let terms = this.leaders.get(event.region);
     if (terms === undefined) {
       terms = new Map();
@@ -59,7 +59,11 @@ class ElectionSafety extends CheckBase {
     }
   }
 
-  private onFollower(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
+  private onFollower(
+    event: EventOf<'raft.role-changed'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const leader = this.leaders.get(event.region)?.get(event.term);
     if (leader === undefined) return;
     this.evaluations++;

@@ -1,10 +1,10 @@
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 import { storeName } from '../basis/store-name.ts';
 
 const INFO = {
@@ -61,13 +61,13 @@ interface Replaced {
  */
 class LeaderCalm extends CheckBase {
   private lonely = new Map<RegionId, Lonely>();
-  private readonly leaders: ByRegion<Leader>;
+  private readonly leaders: RegionColumn<Leader>;
   private replaced = new Map<RegionId, Replaced>();
   private stopped = new Set<ProcessId>();
 
   private readonly electionUs: number;
 
-  constructor({ rows, electionUs }: Basis) {
+  constructor({ rows, electionUs }: SharedCheckState) {
     super(INFO);
     this.electionUs = electionUs;
     this.leaders = rows.byRegion(INFO.id, (leader) => ({ ...leader }));
@@ -77,7 +77,7 @@ class LeaderCalm extends CheckBase {
     return this.replaced.size > 0;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raft.role-changed':
@@ -115,7 +115,7 @@ class LeaderCalm extends CheckBase {
     if (this.replaced.size > 0) this.onTime(record, report);
   }
 
-  clone(basis: Basis): LeaderCalm {
+  clone(basis: SharedCheckState): LeaderCalm {
     const copy = new LeaderCalm(basis);
     copy.evaluations = this.evaluations;
     copy.lonely = new Map(this.lonely);
@@ -124,7 +124,7 @@ class LeaderCalm extends CheckBase {
     return copy;
   }
 
-  private onRole(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
+  private onRole(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: ReportViolation): void {
     const { region, store, role, term } = event;
     if (role === 'candidate') this.onCandidate(event, record, report);
     const old = this.leaders.get(region);
@@ -146,7 +146,11 @@ class LeaderCalm extends CheckBase {
     if (old?.store === store) this.leaders.delete(region);
   }
 
-  private onCandidate(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
+  private onCandidate(
+    event: EventOf<'raft.role-changed'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { region, store, term } = event;
     this.evaluations++;
     const before = this.lonely.get(region);
@@ -158,7 +162,7 @@ class LeaderCalm extends CheckBase {
     report(this.violation(record, region, store, ['leader-calm.lonely', region, store, term, LONELY_MAX]));
   }
 
-  private onTime(record: TraceRecord, report: Report): void {
+  private onTime(record: TraceRecord, report: ReportViolation): void {
     for (const [region, old] of this.replaced) {
       if (record.at <= old.deadline) continue;
       this.replaced.delete(region);

@@ -1,10 +1,10 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
-import type { ByPeer, ByRegion } from '../basis/region-rows.ts';
+import type { PeerColumn, RegionColumn } from '../basis/region-rows.ts';
 import type { TermRun, TermRuns } from '../basis/term-runs.ts';
 
 const INFO = {
@@ -17,7 +17,7 @@ const INFO = {
   kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
-/** Log entries `start … end`, all of `term`, that were committed during the term `committedIn`. */
+/** Log entries `start … end`, all of `term`, that were committed during the term `committedTxnsIn`. */
 interface Committed {
   readonly start: number;
   end: number;
@@ -40,13 +40,13 @@ interface RegionState {
  * leader that was elected meanwhile have the entry too?). The second catches an old leader that commits too late.
  */
 class LeaderCompleteness extends CheckBase {
-  private readonly regions: ByRegion<RegionState>;
-  private readonly commitOf: ByPeer<number>;
+  private readonly regions: RegionColumn<RegionState>;
+  private readonly commitOf: PeerColumn<number>;
   /** Newest term that each peer was seen in. */
-  private readonly termOf: ByPeer<number>;
+  private readonly termOf: PeerColumn<number>;
   private readonly logs: PeerLogs;
 
-  constructor({ rows, logs }: Basis) {
+  constructor({ rows, logs }: SharedCheckState) {
     super(INFO);
     this.logs = logs;
     this.regions = rows.byRegion(INFO.id, (region) => ({
@@ -58,7 +58,7 @@ class LeaderCompleteness extends CheckBase {
     this.termOf = rows.byPeer(`${INFO.id} termOf`);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     this.logs.observe(record);
     switch (event.kind) {
@@ -94,13 +94,17 @@ class LeaderCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: Basis): LeaderCompleteness {
+  clone(basis: SharedCheckState): LeaderCompleteness {
     const copy = new LeaderCompleteness(basis);
     copy.evaluations = this.evaluations;
     return copy;
   }
 
-  private onRoleChanged(event: EventOf<'raft.role-changed'>, record: TraceRecord, report: Report): void {
+  private onRoleChanged(
+    event: EventOf<'raft.role-changed'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const region = this.regionOf(event.region);
     this.termOf.set(event.region, event.store, event.term);
     if (event.role !== 'leader') {
@@ -127,7 +131,7 @@ class LeaderCompleteness extends CheckBase {
     if (compared) this.evaluations++;
   }
 
-  private onCommitted(event: EventOf<'raft.committed'>, record: TraceRecord, report: Report): void {
+  private onCommitted(event: EventOf<'raft.committed'>, record: TraceRecord, report: ReportViolation): void {
     const region = this.regionOf(event.region);
     const { store, index } = event;
     const log = this.logs.of(event.region, store);

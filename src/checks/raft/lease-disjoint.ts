@@ -1,9 +1,9 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'lease-disjoint',
@@ -34,15 +34,15 @@ interface Merged {
 }
 
 class LeaseDisjoint extends CheckBase {
-  private readonly newest: ByRegion<Newest>;
+  private readonly newest: RegionColumn<Newest>;
   private merged = new Map<RegionId, Merged>();
 
-  constructor({ rows }: Basis) {
+  constructor({ rows }: SharedCheckState) {
     super(INFO);
     this.newest = rows.byRegion(INFO.id);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raft.applied':
@@ -67,7 +67,7 @@ class LeaseDisjoint extends CheckBase {
     }
   }
 
-  clone(basis: Basis): LeaseDisjoint {
+  clone(basis: SharedCheckState): LeaseDisjoint {
     const copy = new LeaseDisjoint(basis);
     copy.evaluations = this.evaluations;
     copy.merged = new Map(this.merged);
@@ -78,7 +78,7 @@ class LeaseDisjoint extends CheckBase {
     if (term > (this.newest.get(region)?.term ?? 0)) this.newest.set(region, { term, store });
   }
 
-  private onRead(event: EventOf<'raft.lease-read'>, record: TraceRecord, report: Report): void {
+  private onRead(event: EventOf<'raft.lease-read'>, record: TraceRecord, report: ReportViolation): void {
     this.evaluations++;
     const { region, store, term } = event;
     const merged = this.merged.get(region);

@@ -1,4 +1,4 @@
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -17,7 +17,7 @@ class LogKept extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'raft.committed') this.evaluations++;
     if (event.kind !== 'process.crashed' || event.panic === undefined) return;

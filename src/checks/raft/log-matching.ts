@@ -1,12 +1,12 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report, Violation } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation, Violation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { TripleChunks } from '../basis/chunks.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'log-matching',
@@ -37,16 +37,16 @@ interface Gap {
  */
 class LogMatching extends CheckBase {
   /** For each log index, the entry of the newest term seen there: its term, its digest and the term before it. */
-  private readonly newest: ByRegion<TripleChunks>;
+  private readonly newest: RegionColumn<TripleChunks>;
   /** For each log index, the entries of older terms seen there. Such conflicts are rare. */
-  private readonly others: ByRegion<Map<number, readonly Entry[]>>;
+  private readonly others: RegionColumn<Map<number, readonly Entry[]>>;
   /** The lowest index any peer ever appended, before which there are only snapshots. */
-  private readonly first: ByRegion<number>;
+  private readonly first: RegionColumn<number>;
   /** The gap in each peer's log that has one. It is not a violation yet: the snapshot that fills it may still be on its way to the disk. */
   private gaps = new Map<string, Gap>();
   private readonly logs: PeerLogs;
 
-  constructor({ rows, logs }: Basis) {
+  constructor({ rows, logs }: SharedCheckState) {
     super(INFO);
     this.logs = logs;
     this.newest = rows.byRegion(`${INFO.id} newest`, (newest) => newest.clone());
@@ -54,7 +54,7 @@ class LogMatching extends CheckBase {
     this.first = rows.byRegion(`${INFO.id} first`);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.logs.observe(record);
     if (record.event.kind === 'raft.appended') this.onAppended(record.event, record, report);
     else if (record.event.kind === 'raft.forced') {
@@ -68,8 +68,8 @@ class LogMatching extends CheckBase {
    * after it are on disk.
    */
   private settleGap(
-    event: Exclude<RecordFor<typeof INFO>['event'], { kind: 'raft.appended' | 'raft.forced' }>,
-    report: Report,
+    event: Exclude<CheckedRecord<typeof INFO>['event'], { kind: 'raft.appended' | 'raft.forced' }>,
+    report: ReportViolation,
   ): void {
     const name = `${event.region}@${event.store}`;
     const gap = this.gaps.get(name);
@@ -81,14 +81,14 @@ class LogMatching extends CheckBase {
     this.gaps.delete(name);
   }
 
-  clone(basis: Basis): LogMatching {
+  clone(basis: SharedCheckState): LogMatching {
     const copy = new LogMatching(basis);
     copy.evaluations = this.evaluations;
     copy.gaps = new Map(this.gaps);
     return copy;
   }
 
-  private onAppended(event: EventOf<'raft.appended'>, record: TraceRecord, report: Report): void {
+  private onAppended(event: EventOf<'raft.appended'>, record: TraceRecord, report: ReportViolation): void {
     const { from, terms, digests, store } = event;
     const log = this.logs.of(event.region, store);
     const first = this.first.get(event.region) ?? from;

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { electionSafety } from './election-safety.ts';
 import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 const trace = () => new TraceBuilder();
 
 describe('election safety', () => {
   it('accepts one leader per Region and term, over many terms and Regions', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       electionSafety,
       trace()
         .leader(3, 1, 6)
@@ -23,7 +23,7 @@ describe('election safety', () => {
   });
 
   it('accepts a leader that is announced twice and a follower that knows no leader yet', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       electionSafety,
       trace().leader(3, 1, 6).leader(3, 1, 6).follows(3, 2, 6, 0).follows(3, 2, 9, 1),
     );
@@ -31,7 +31,7 @@ describe('election safety', () => {
   });
 
   it('names both stores when two lead one Region in one term', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       electionSafety,
       trace().leader(3, 2, 7).leader(4, 1, 7).leader(3, 3, 6).leader(3, 1, 7),
     );
@@ -46,7 +46,7 @@ describe('election safety', () => {
   });
 
   it('reports a follower that follows somebody else than the elected leader', () => {
-    const verdict = judge(electionSafety, trace().leader(3, 1, 7).follows(3, 2, 7, 3));
+    const verdict = runCheck(electionSafety, trace().leader(3, 1, 7).follows(3, 2, 7, 3));
     expect(verdict.words).toEqual([
       'Region 3: store 2 follows peer 33 in term 7, but peer 31 on store 1 was elected',
     ]);
@@ -55,7 +55,7 @@ describe('election safety', () => {
 
 describe('log matching', () => {
   it('accepts equal logs, also in other batches', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace().appended(1, 1, 6, '5:1 5:2 5:3').appended(1, 2, 6, '5:1').appended(1, 2, 7, '5:2 5:3'),
     );
@@ -65,7 +65,7 @@ describe('log matching', () => {
   });
 
   it('accepts a suffix that a new leader replaces, and its replacement by a third', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace()
         .appended(1, 1, 6, '5:1 5:2')
@@ -78,7 +78,7 @@ describe('log matching', () => {
   });
 
   it('reports two commands under one index and term', () => {
-    const verdict = judge(logMatching, trace().appended(1, 1, 6, '5:1 5:2').appended(1, 2, 6, '5:1 5:77'));
+    const verdict = runCheck(logMatching, trace().appended(1, 1, 6, '5:1 5:2').appended(1, 2, 6, '5:1 5:77'));
     expect(verdict.words).toEqual([
       'Region 1, store 2: entry 7 of term 5 is another command than the entry with that index and term elsewhere',
     ]);
@@ -86,7 +86,7 @@ describe('log matching', () => {
   });
 
   it('reports it also when the older of two conflicting entries comes back changed', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace().appended(1, 1, 6, '5:1').appended(1, 2, 6, '6:2').appended(1, 3, 6, '5:3'),
     );
@@ -95,7 +95,7 @@ describe('log matching', () => {
   });
 
   it('reports equal entries with different ones before them', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace()
         .appended(1, 1, 6, '5:1 5:2')
@@ -110,14 +110,14 @@ describe('log matching', () => {
 
   it('reports a gap in a log', () => {
     const gap = () => trace().appended(1, 1, 6, '5:1 5:2').appended(1, 1, 10, '5:3');
-    expect(judge(logMatching, gap().persisted(1, 1, 10, 5)).words).toEqual([
+    expect(runCheck(logMatching, gap().persisted(1, 1, 10, 5)).words).toEqual([
       'Region 1: the log of store 1 has a gap: entry 10 came after entry 7',
     ]);
-    expect(judge(logMatching, gap().snapshot(1, 1, 8, 5).persisted(1, 1, 10, 5)).words).toHaveLength(1);
+    expect(runCheck(logMatching, gap().snapshot(1, 1, 8, 5).persisted(1, 1, 10, 5)).words).toHaveLength(1);
   });
 
   it('accepts entries that come before the snapshot which they follow is on disk', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace()
         .appended(1, 1, 6, '5:1 5:2')
@@ -132,8 +132,8 @@ describe('log matching', () => {
 
   it('lets a new peer begin in the middle only after a snapshot', () => {
     const start = () => trace().appended(1, 1, 6, '5:1 5:2 5:3');
-    expect(judge(logMatching, start().snapshot(1, 4, 7, 5).appended(1, 4, 8, '5:3')).words).toEqual([]);
-    expect(judge(logMatching, start().appended(1, 4, 8, '5:3').persisted(1, 4, 8, 5)).words).toEqual([
+    expect(runCheck(logMatching, start().snapshot(1, 4, 7, 5).appended(1, 4, 8, '5:3')).words).toEqual([]);
+    expect(runCheck(logMatching, start().appended(1, 4, 8, '5:3').persisted(1, 4, 8, 5)).words).toEqual([
       'Region 1: the log of store 4 has a gap: entry 8 came after entry 5',
     ]);
   });
@@ -145,12 +145,14 @@ describe('log matching', () => {
         .persisted(1, 1, 7, 5)
         .appended(1, 1, 8, '5:3')
         .recovered(1, 1, { term: 5, commit: 6, applied: 6, last: 7 });
-    expect(judge(logMatching, crash().appended(1, 1, 8, '6:4')).words).toEqual([]);
-    expect(judge(logMatching, crash().appended(1, 1, 9, '6:4').persisted(1, 1, 9, 6)).words).toHaveLength(1);
+    expect(runCheck(logMatching, crash().appended(1, 1, 8, '6:4')).words).toEqual([]);
+    expect(runCheck(logMatching, crash().appended(1, 1, 9, '6:4').persisted(1, 1, 9, 6)).words).toHaveLength(
+      1,
+    );
   });
 
   it('brings back entries that were replaced in memory but still on disk when the crash came', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       logMatching,
       trace()
         .appended(1, 1, 6, '5:1 5:2')
@@ -166,7 +168,7 @@ describe('log matching', () => {
 
 describe('leader completeness', () => {
   it('accepts a new leader that has everything committed, whatever else it lacks', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace()
         .leader(1, 1, 5)
@@ -180,7 +182,7 @@ describe('leader completeness', () => {
   });
 
   it('reports a leader without a committed entry', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace()
         .leader(1, 1, 5)
@@ -196,7 +198,7 @@ describe('leader completeness', () => {
   });
 
   it('reports a leader that has another entry in the place of a committed one', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace()
         .leader(1, 1, 5)
@@ -209,7 +211,7 @@ describe('leader completeness', () => {
   });
 
   it('accepts a late winner of an older term, which owes nothing to the newer one', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace().leader(1, 1, 8).appended(1, 1, 6, '8:1').committed(1, 1, 6, 8).leader(1, 2, 7),
     );
@@ -217,7 +219,7 @@ describe('leader completeness', () => {
   });
 
   it('catches an old leader that commits after a newer one was elected without the entry', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace()
         .leader(1, 1, 5)
@@ -233,7 +235,7 @@ describe('leader completeness', () => {
 
   it('reports a commit beyond the end of the log, and two different commits at one index', () => {
     const beyond = trace().leader(1, 1, 5).appended(1, 1, 6, '5:1').committed(1, 1, 9, 5);
-    expect(judge(leaderCompleteness, beyond).words).toEqual([
+    expect(runCheck(leaderCompleteness, beyond).words).toEqual([
       'Region 1: store 1 commits up to entry 9, but its log ends at entry 6',
     ]);
     const twice = trace()
@@ -241,13 +243,13 @@ describe('leader completeness', () => {
       .committed(1, 1, 7, 5)
       .appended(1, 2, 6, '5:1 6:2')
       .committed(1, 2, 7, 6);
-    expect(judge(leaderCompleteness, twice).words).toEqual([
+    expect(runCheck(leaderCompleteness, twice).words).toEqual([
       'Region 1: store 2 commits entry 7 of term 6, where the entry of term 5 had been committed',
     ]);
   });
 
   it('does not ask for the prefix that a Region is born with', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace().committed(1, 1, 5, 5).leader(1, 1, 6).appended(1, 1, 6, '6:1').committed(1, 1, 6, 6),
     );
@@ -257,9 +259,9 @@ describe('leader completeness', () => {
 
   it('takes a snapshot for everything before it', () => {
     const start = () => trace().leader(1, 1, 5).appended(1, 1, 6, '5:1 5:2 5:3').committed(1, 1, 8, 5);
-    expect(judge(leaderCompleteness, start().snapshot(1, 2, 8, 5).leader(1, 2, 6)).words).toEqual([]);
-    expect(judge(leaderCompleteness, start().snapshot(1, 2, 7, 5).leader(1, 2, 6)).words).toHaveLength(1);
-    expect(judge(leaderCompleteness, start().leader(1, 2, 6)).words[0]).toContain(
+    expect(runCheck(leaderCompleteness, start().snapshot(1, 2, 8, 5).leader(1, 2, 6)).words).toEqual([]);
+    expect(runCheck(leaderCompleteness, start().snapshot(1, 2, 7, 5).leader(1, 2, 6)).words).toHaveLength(1);
+    expect(runCheck(leaderCompleteness, start().leader(1, 2, 6)).words[0]).toContain(
       'without entry 6 of term 5',
     );
   });
@@ -274,12 +276,12 @@ describe('leader completeness', () => {
         .committed(1, 1, 7, 5)
         .recovered(1, 2, { term: 5, commit: 6, applied: 6, last: persisted })
         .leader(1, 2, 6);
-    expect(judge(leaderCompleteness, run(7)).words).toEqual([]);
-    expect(judge(leaderCompleteness, run(6)).words[0]).toContain('without entry 7 of term 5');
+    expect(runCheck(leaderCompleteness, run(7)).words).toEqual([]);
+    expect(runCheck(leaderCompleteness, run(6)).words[0]).toContain('without entry 7 of term 5');
   });
 
   it('still knows the log after compaction', () => {
-    const verdict = judge(
+    const verdict = runCheck(
       leaderCompleteness,
       trace()
         .leader(1, 1, 5)

@@ -1,11 +1,11 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { TripleChunks } from '../basis/chunks.ts';
-import type { ByPeer, ByRegion } from '../basis/region-rows.ts';
+import type { PeerColumn, RegionColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'state-machine-safety',
@@ -19,20 +19,20 @@ const INFO = {
 
 class StateMachineSafety extends CheckBase {
   /** For each log index: the applied entry's term and digest, and the store that applied it first. */
-  private readonly entries: ByRegion<TripleChunks>;
+  private readonly entries: RegionColumn<TripleChunks>;
   /** The index at which the Region's first peers began. */
-  private readonly first: ByRegion<number>;
+  private readonly first: RegionColumn<number>;
   /** Last applied index of each peer. */
-  private readonly applied: ByPeer<number>;
+  private readonly applied: PeerColumn<number>;
 
-  constructor({ rows }: Basis) {
+  constructor({ rows }: SharedCheckState) {
     super(INFO);
     this.entries = rows.byRegion(`${INFO.id} entries`, (entries) => entries.clone());
     this.first = rows.byRegion(`${INFO.id} first`);
     this.applied = rows.byPeer(INFO.id);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     switch (event.kind) {
       case 'raft.applied':
@@ -64,13 +64,13 @@ class StateMachineSafety extends CheckBase {
     }
   }
 
-  clone(basis: Basis): StateMachineSafety {
+  clone(basis: SharedCheckState): StateMachineSafety {
     const copy = new StateMachineSafety(basis);
     copy.evaluations = this.evaluations;
     return copy;
   }
 
-  private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
+  private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: ReportViolation): void {
     const { from, terms, digests, store } = event;
     if (terms.length === 0) return;
     const entries = this.entriesOf(event.region);
@@ -108,7 +108,11 @@ class StateMachineSafety extends CheckBase {
     this.applied.set(event.region, store, from + terms.length - 1);
   }
 
-  private onSnapshot(event: EventOf<'raft.snapshot-applied'>, record: TraceRecord, report: Report): void {
+  private onSnapshot(
+    event: EventOf<'raft.snapshot-applied'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const entries = this.entriesOf(event.region);
     const { store, index, term } = event;
     const before = this.applied.get(event.region, store);

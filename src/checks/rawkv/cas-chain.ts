@@ -1,10 +1,10 @@
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import { brief, briefPair } from '../basis/brief.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import { shortValue, shortValuePair } from '../basis/brief.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 
 const INFO = {
@@ -38,13 +38,13 @@ class CasChain extends CheckBase {
   /** The newest swap of each key. A map is enough, because few keys are swapped. */
   private links = new Map<number, Link>();
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => {
       if (write.cluster === 'upstream') this.onEffective(write, applied, report);
     });
@@ -55,7 +55,7 @@ class CasChain extends CheckBase {
     else if (event.kind === 'client.failed') this.begun.delete(event.request);
   }
 
-  clone(basis: Basis): CasChain {
+  clone(basis: SharedCheckState): CasChain {
     const copy = new CasChain(basis);
     copy.evaluations = this.evaluations;
     copy.begun = new Map(this.begun);
@@ -69,7 +69,7 @@ class CasChain extends CheckBase {
     if (!this.links.has(key)) this.links.set(key, { ts: 0, value: null, mixed: false });
   }
 
-  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     const key = this.keys.idOf(write.key);
     const link = this.links.get(key);
     const swap = this.begun.get(write.request);
@@ -84,13 +84,13 @@ class CasChain extends CheckBase {
     if (link.mixed) return;
     this.evaluations++;
     if (write.ts <= link.ts) {
-      const values = briefPair(swap.value, link.value);
+      const values = shortValuePair(swap.value, link.value);
       const says = ['cas-chain.earlier', write.key, ...values, write.ts, link.ts as Ts] as const;
       report(this.violation(applied, write.region, applied.store, says));
     } else if (link.ts > 0 && swap.expected !== link.value) {
       const { key: name, ts } = write;
-      const values = briefPair(swap.expected, link.value);
-      const says = ['cas-chain.broken', name, brief(swap.value), ts, ...values] as const;
+      const values = shortValuePair(swap.expected, link.value);
+      const says = ['cas-chain.broken', name, shortValue(swap.value), ts, ...values] as const;
       report(this.violation(applied, write.region, applied.store, says));
     }
   }

@@ -1,8 +1,8 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -35,9 +35,9 @@ interface Stamped {
 
 interface StoreWrites {
   /** By request: the timestamps of the memory locks whose writes have no timestamp yet. */
-  readonly locked: InFlight<number, Ts>;
+  readonly locked: InFlightMap<number, Ts>;
   /** The writes that have a timestamp and are still in flight, by that timestamp. */
-  readonly stamped: InFlight<Ts, Stamped>;
+  readonly stamped: InFlightMap<Ts, Stamped>;
 }
 
 class KeyGuard extends CheckBase {
@@ -47,7 +47,7 @@ class KeyGuard extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'process.crashed') {
       // A crash loses the store's memory locks, and the writes in flight with them.
@@ -100,8 +100,8 @@ class KeyGuard extends CheckBase {
     copy.evaluations = this.evaluations;
     for (const [store, { locked, stamped }] of this.stores)
       copy.stores.set(store, {
-        locked: new InFlight(locked),
-        stamped: new InFlight([...stamped].map(([ts, write]) => [ts, { ...write }])),
+        locked: new InFlightMap(locked),
+        stamped: new InFlightMap([...stamped].map(([ts, write]) => [ts, { ...write }])),
       });
     return copy;
   }
@@ -110,7 +110,7 @@ class KeyGuard extends CheckBase {
     event: EventOf<'raw.stamped'>,
     { locked, stamped }: StoreWrites,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { region, store, request, ts, lockFree = false } = event;
     const lockTs = locked.get(request) ?? 0;
@@ -126,7 +126,7 @@ class KeyGuard extends CheckBase {
     event: EventOf<'raw.proposed'>,
     { stamped }: StoreWrites,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { region, store, ts } = event;
     const write = stamped.get(ts);
@@ -139,7 +139,7 @@ class KeyGuard extends CheckBase {
   private writesOf(store: StoreId): StoreWrites {
     let writes = this.stores.get(store);
     if (writes === undefined)
-      this.stores.set(store, (writes = { locked: new InFlight(), stamped: new InFlight() }));
+      this.stores.set(store, (writes = { locked: new InFlightMap(), stamped: new InFlightMap() }));
     return writes;
   }
 }

@@ -1,18 +1,26 @@
 import { hash32 } from '../../base/hash.ts';
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
+import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import { isUndetermined } from '../../model/undetermined.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { brief, briefPair } from '../basis/brief.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import { shortValue, shortValuePair } from '../basis/brief.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { ListChunks } from '../basis/chunks.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import { MortalVersions } from '../basis/mortal-versions.ts';
-import type { Operation, Outcome, RegisterState } from './register.ts';
-import { ABSENT, answer, begin, believe, cancel, loseAttempt, START } from './register.ts';
+import { TtlVersions } from '../basis/mortal-versions.ts';
+import type { RegisterOperation, RegisterAnswer, RegisterState } from './register.ts';
+import {
+  ABSENT_VALUE,
+  completeOperation,
+  beginOperation,
+  resetToAnswer,
+  cancelOperation,
+  addLostAttempt,
+  EMPTY_REGISTER,
+} from './register.ts';
 
 const INFO = {
   id: 'linearizability',
@@ -36,7 +44,7 @@ const INFO = {
 
 interface Begun {
   readonly key: number;
-  readonly operation: Operation;
+  readonly operation: RegisterOperation;
   /** The value that a put or compare-and-swap writes, kept for a violation's message. */
   readonly shown: string | null;
   /** The id of the batch request that carries the operation, or the operation's own id if it was sent alone. */
@@ -48,10 +56,10 @@ interface Begun {
 class Linearizability extends CheckBase {
   private readonly keys: KeyTable;
   private registers = new ListChunks<RegisterState>();
-  private begun = new InFlight<number, Begun>();
+  private begun = new InFlightMap<number, Begun>();
   /** Counts the operations that are never answered (lost attempts and expiries). Their ids are negative, below every request id. */
   private ghosts = 0;
-  private mortal = new MortalVersions();
+  private mortal = new TtlVersions();
   /** Keys whose history became too complex to judge and that have had answers since. `unjudged` counts those answers. */
   private givenUp: ReadonlySet<string> = new Set();
   private unjudged = 0;
@@ -61,7 +69,7 @@ class Linearizability extends CheckBase {
     this.keys = keys;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raw.proposed':
@@ -93,12 +101,12 @@ class Linearizability extends CheckBase {
   caveats(): readonly Caveat[] {
     const { givenUp, unjudged } = this;
     if (unjudged === 0) return [];
-    const keys = keysNamed(givenUp);
+    const keys = firstKeysSorted(givenUp);
     return [
       {
         ...{ id: this.id, kind: 'not-judged', check: this.id, cause: null },
         ...{ size: unjudged, unit: 'answers', keys },
-        says: ['unjudged.keys', unjudged, givenUp.size, someKeys(keys, givenUp.size)],
+        says: ['unjudged.keys', unjudged, givenUp.size, formatFirstKeys(keys, givenUp.size)],
       },
     ];
   }
@@ -107,7 +115,7 @@ class Linearizability extends CheckBase {
     const copy = new Linearizability(this.keys);
     copy.evaluations = this.evaluations;
     copy.registers = this.registers.clone();
-    copy.begun = new InFlight(this.begun);
+    copy.begun = new InFlightMap(this.begun);
     copy.ghosts = this.ghosts;
     copy.givenUp = this.givenUp;
     copy.unjudged = this.unjudged;
@@ -117,7 +125,7 @@ class Linearizability extends CheckBase {
 
   private onInvoked(event: EventOf<'client.invoked'>): void {
     const key = this.keys.idOf(event.key);
-    const operation: Operation = {
+    const operation: RegisterOperation = {
       id: event.request,
       op: event.op,
       value: numberOf(event.value),
@@ -125,7 +133,7 @@ class Linearizability extends CheckBase {
     };
     const carrier = event.batch ?? event.request;
     this.begun.set(event.request, { key, operation, shown: event.value, carrier });
-    this.registers.set(key, begin(this.registers.get(key) ?? START, operation));
+    this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, operation));
   }
 
   /**
@@ -140,7 +148,10 @@ class Linearizability extends CheckBase {
       if (carrier !== event.request || operation.op === 'get' || operation.op === 'cas') continue;
       const ghost = begun.ghost ?? -++this.ghosts;
       this.begun.set(operation.id, { ...begun, ghost });
-      this.registers.set(key, loseAttempt(this.registers.get(key) ?? START, { ...operation, id: ghost }));
+      this.registers.set(
+        key,
+        addLostAttempt(this.registers.get(key) ?? EMPTY_REGISTER, { ...operation, id: ghost }),
+      );
     }
   }
 
@@ -150,37 +161,41 @@ class Linearizability extends CheckBase {
     const expiry = this.mortal.judge(event);
     if (expiry === null) return;
     const key = this.keys.idOf(event.key);
-    const ghost: Operation = {
+    const ghost: RegisterOperation = {
       id: -++this.ghosts,
       op: 'cas',
-      value: ABSENT,
+      value: ABSENT_VALUE,
       expected: numberOf(expiry.value),
     };
-    this.registers.set(key, begin(this.registers.get(key) ?? START, ghost));
+    this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, ghost));
   }
 
-  private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {
+  private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
     this.begun.delete(event.request);
-    const register = this.registers.get(begun.key) ?? START;
+    const register = this.registers.get(begun.key) ?? EMPTY_REGISTER;
     if (register.givenUp) {
       this.onUnjudged(event.key);
       return;
     }
-    const outcome: Outcome = { seen: numberOf(event.value), swapped: event.op === 'cas' && event.ts !== 0 };
+    const outcome: RegisterAnswer = {
+      seen: numberOf(event.value),
+      swapped: event.op === 'cas' && event.ts !== 0,
+    };
     if (!register.open.some((other) => other.id === event.request)) {
       // The operation began before a violation reset the register, so its answer is accepted unchecked.
-      if (event.op !== 'get') this.registers.set(begun.key, believe(register, begun.operation, outcome));
+      if (event.op !== 'get')
+        this.registers.set(begun.key, resetToAnswer(register, begun.operation, outcome));
       return;
     }
-    const next = answer(register, begun.operation, outcome);
+    const next = completeOperation(register, begun.operation, outcome);
     this.registers.set(begun.key, next);
     if (next.givenUp) this.onUnjudged(event.key);
     else this.evaluations++;
     if (!next.givenUp && next.states.length === 0) {
       // Report the violation once, and continue as if the answer had been right.
-      this.registers.set(begun.key, believe(register, begun.operation, outcome));
+      this.registers.set(begun.key, resetToAnswer(register, begun.operation, outcome));
       report(this.violation(record, 0, 0, sayingOf(event, begun, register.open.length - 1)));
     }
   }
@@ -194,22 +209,25 @@ class Linearizability extends CheckBase {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
     this.begun.delete(event.request);
-    this.registers.set(begun.key, cancel(this.registers.get(begun.key) ?? START, event.request));
+    this.registers.set(
+      begun.key,
+      cancelOperation(this.registers.get(begun.key) ?? EMPTY_REGISTER, event.request),
+    );
   }
 }
 
-/** Returns the number that represents a value in a register: its hash + 1, or `ABSENT` for null. */
+/** Returns the number that represents a value in a register: its hash + 1, or `ABSENT_VALUE` for null. */
 function numberOf(value: string | null): number {
-  return value === null ? ABSENT : 1 + hash32(value);
+  return value === null ? ABSENT_VALUE : 1 + hash32(value);
 }
 
 function sayingOf(event: EventOf<'client.acked'>, begun: Begun, others: number): ViolationStatement {
   const { key, client, op, ts } = event;
-  if (op === 'get') return ['linearizability.read', key, client, brief(event.value), others];
+  if (op === 'get') return ['linearizability.read', key, client, shortValue(event.value), others];
   if (op !== 'cas') return ['linearizability.acknowledged', key, op, others];
   return ts === 0
-    ? ['linearizability.not-swapped', key, ...briefPair(begun.shown, event.value), others]
-    : ['linearizability.swapped', key, brief(begun.shown), others];
+    ? ['linearizability.not-swapped', key, ...shortValuePair(begun.shown, event.value), others]
+    : ['linearizability.swapped', key, shortValue(begun.shown), others];
 }
 
 export const linearizability: CheckSpec = { ...INFO, create: ({ keys }) => new Linearizability(keys) };

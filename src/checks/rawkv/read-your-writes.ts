@@ -1,14 +1,14 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { AckedVersion } from '../basis/acked-versions.ts';
 import { AckedVersions } from '../basis/acked-versions.ts';
-import type { Basis } from '../basis/basis.ts';
-import { brief } from '../basis/brief.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import { shortValue } from '../basis/brief.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { MortalVersions } from '../basis/mortal-versions.ts';
+import { TtlVersions } from '../basis/mortal-versions.ts';
 
 const INFO = {
   id: 'read-your-writes',
@@ -29,18 +29,18 @@ interface Read {
 }
 
 class ReadYourWrites extends CheckBase {
-  private readonly basis: Basis;
-  private mortal = new MortalVersions();
-  private reads = new InFlight<number, Read>();
+  private readonly basis: SharedCheckState;
+  private mortal = new TtlVersions();
+  private reads = new InFlightMap<number, Read>();
   /** Per key: the request ids of the reads in flight. */
-  private readsOf = new InFlight<number, readonly number[]>();
+  private readsOf = new InFlightMap<number, readonly number[]>();
 
-  constructor(basis: Basis) {
+  constructor(basis: SharedCheckState) {
     super(INFO, basis.writes);
     this.basis = basis;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
     const event = record.event;
     switch (event.kind) {
@@ -63,12 +63,12 @@ class ReadYourWrites extends CheckBase {
     }
   }
 
-  clone(basis: Basis): ReadYourWrites {
+  clone(basis: SharedCheckState): ReadYourWrites {
     const copy = new ReadYourWrites(basis);
     copy.evaluations = this.evaluations;
     copy.mortal = this.mortal.clone();
-    copy.reads = new InFlight(this.reads);
-    copy.readsOf = new InFlight(this.readsOf);
+    copy.reads = new InFlightMap(this.reads);
+    copy.readsOf = new InFlightMap(this.readsOf);
     return copy;
   }
 
@@ -91,7 +91,7 @@ class ReadYourWrites extends CheckBase {
     this.readsOf.set(key, [...(this.readsOf.get(key) ?? []), event.request]);
   }
 
-  private onReadEnded(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {
+  private onReadEnded(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
     const read = this.reads.get(event.request);
     if (read === undefined) return;
     this.endRead(event.request);
@@ -101,11 +101,11 @@ class ReadYourWrites extends CheckBase {
     if (event.value === null && event.ts >= read.floor.ts && this.mortal.isGone(event.key, event.ts)) return;
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;
-    const what = [event.key, event.client, brief(event.value, value)] as const;
+    const what = [event.key, event.client, shortValue(event.value, value)] as const;
     const says: ViolationStatement =
       ts === 0
         ? ['read-your-writes.never-written', ...what]
-        : ['read-your-writes.older', ...what, brief(value, event.value), ts as Ts];
+        : ['read-your-writes.older', ...what, shortValue(value, event.value), ts as Ts];
     report(this.violation(record, 0, 0, says));
   }
 

@@ -13,16 +13,16 @@ import { EMPTY } from '../../base/lists.ts';
  */
 export interface RegisterState {
   /** The operations that have begun and are not answered, including those that never will be. */
-  readonly open: readonly Operation[];
+  readonly open: readonly RegisterOperation[];
   readonly states: readonly Possible[];
   /** True once there were too many open operations or possible states: the register is no longer checked. */
   readonly givenUp: boolean;
 }
 
-export interface Operation {
+export interface RegisterOperation {
   readonly id: number;
   readonly op: 'put' | 'get' | 'delete' | 'cas';
-  /** The value that the operation writes; `ABSENT` for a delete. */
+  /** The value that the operation writes; `ABSENT_VALUE` for a delete. */
   readonly value: number;
   /** For a `cas`: the value that the register must hold for the swap to succeed. */
   readonly expected: number;
@@ -30,7 +30,7 @@ export interface Operation {
   readonly repeats?: true;
 }
 
-export interface Outcome {
+export interface RegisterAnswer {
   /** The value that a `get`, or a `cas` that did not swap, has read. */
   readonly seen: number;
   readonly swapped: boolean;
@@ -53,18 +53,18 @@ interface Reading {
   readonly values: readonly number[];
 }
 
-export const ABSENT = 0;
+export const ABSENT_VALUE = 0;
 const OPEN_MAX = 14;
 const STATES_MAX = 4_000;
 
-export const START: RegisterState = {
+export const EMPTY_REGISTER: RegisterState = {
   open: [],
-  states: [{ value: ABSENT, done: [], readings: [] }],
+  states: [{ value: ABSENT_VALUE, done: [], readings: [] }],
   givenUp: false,
 };
 const GIVEN_UP: RegisterState = { open: [], states: [], givenUp: true };
 
-export function begin(register: RegisterState, operation: Operation): RegisterState {
+export function beginOperation(register: RegisterState, operation: RegisterOperation): RegisterState {
   if (register.givenUp) return register;
   if (register.open.length >= OPEN_MAX) return GIVEN_UP;
   const open = register.open.length === 0 ? [operation] : [...register.open, operation];
@@ -82,14 +82,18 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
  * Records an attempt of a write that was lost and will never be answered. All lost attempts of a write are one open operation: during an
  * outage a client makes dozens, and their orders would be too many to keep.
  */
-export function loseAttempt(register: RegisterState, attempt: Operation): RegisterState {
+export function addLostAttempt(register: RegisterState, attempt: RegisterOperation): RegisterState {
   const at = register.open.findIndex(({ id }) => id === attempt.id);
-  if (at < 0) return begin(register, attempt);
+  if (at < 0) return beginOperation(register, attempt);
   return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
 }
 
 /** Returns the register after an operation was answered with `outcome`. If it has no states left, no linearization explains the answer. */
-export function answer(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
+export function completeOperation(
+  register: RegisterState,
+  operation: RegisterOperation,
+  outcome: RegisterAnswer,
+): RegisterState {
   const writes = hasWritten(operation, outcome);
   // Fast path: most operations overlap no other on their key, and such a put or delete is always linearizable.
   const alone = register.open.every((other) => other.id === operation.id) && register.states.length === 1;
@@ -123,7 +127,7 @@ export function answer(register: RegisterState, operation: Operation, outcome: O
   return { open: others, states: [...found.values()], givenUp: false };
 }
 
-function hasWritten({ op }: Operation, { swapped }: Outcome): boolean {
+function hasWritten({ op }: RegisterOperation, { swapped }: RegisterAnswer): boolean {
   return op === 'put' || op === 'delete' || swapped;
 }
 
@@ -132,7 +136,7 @@ function holding(value: number): RegisterState {
 }
 
 /** Removes an operation that certainly never took effect. */
-export function cancel(register: RegisterState, id: number): RegisterState {
+export function cancelOperation(register: RegisterState, id: number): RegisterState {
   if (register.givenUp) return register;
   return {
     ...register,
@@ -143,7 +147,11 @@ export function cancel(register: RegisterState, id: number): RegisterState {
 }
 
 /** Resets the register after a violation, as if the answer had been right. No history is left to judge the other open operations by. */
-export function believe(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
+export function resetToAnswer(
+  register: RegisterState,
+  operation: RegisterOperation,
+  outcome: RegisterAnswer,
+): RegisterState {
   const wrote = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
   const value = wrote ? operation.value : outcome.seen;
   const open = register.open.filter((other) => other.id !== operation.id && other.op === 'put');
@@ -151,13 +159,13 @@ export function believe(register: RegisterState, operation: Operation, outcome: 
 }
 
 /** The state in which this write has taken effect; null when it cannot have. */
-function afterWrite(state: Possible, operation: Operation): Possible | null {
+function afterWrite(state: Possible, operation: RegisterOperation): Possible | null {
   if (state.done.includes(operation.id)) return forget(state, operation.id);
   const now = takeEffect(state, operation);
   return now === null ? null : forget(now, operation.id);
 }
 
-function afterRead(state: Possible, operation: Operation, { seen }: Outcome): Possible | null {
+function afterRead(state: Possible, operation: RegisterOperation, { seen }: RegisterAnswer): Possible | null {
   const reading = state.readings.find((each) => each.id === operation.id);
   if (reading === undefined || !reading.values.includes(seen)) return null;
   if (operation.op === 'cas' && seen === operation.expected) return null;
@@ -165,7 +173,7 @@ function afterRead(state: Possible, operation: Operation, { seen }: Outcome): Po
 }
 
 /** Returns the state after an open write takes effect. Null if the write already has, or is a compare-and-swap that fails in this state. */
-function takeEffect(state: Possible, operation: Operation): Possible | null {
+function takeEffect(state: Possible, operation: RegisterOperation): Possible | null {
   const { id, op, value } = operation;
   const again = state.done.includes(id);
   if (again && operation.repeats !== true) return null;

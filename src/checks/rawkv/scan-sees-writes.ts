@@ -5,10 +5,10 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { AckedVersions } from '../basis/acked-versions.ts';
 import type { AckedVersion } from '../basis/acked-versions.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { MortalVersions } from '../basis/mortal-versions.ts';
+import { TtlVersions } from '../basis/mortal-versions.ts';
 
 const INFO = {
   id: 'scan-sees-writes',
@@ -37,16 +37,16 @@ interface Scan {
 }
 
 class ScanSeesWrites extends CheckBase {
-  private readonly basis: Basis;
-  private mortal = new MortalVersions();
+  private readonly basis: SharedCheckState;
+  private mortal = new TtlVersions();
   private scans = new Map<number, Scan>();
 
-  constructor(basis: Basis) {
+  constructor(basis: SharedCheckState) {
     super(INFO, basis.writes);
     this.basis = basis;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
     const { event } = record;
     switch (event.kind) {
@@ -72,7 +72,7 @@ class ScanSeesWrites extends CheckBase {
     }
   }
 
-  clone(basis: Basis): ScanSeesWrites {
+  clone(basis: SharedCheckState): ScanSeesWrites {
     const copy = new ScanSeesWrites(basis);
     copy.evaluations = this.evaluations;
     copy.mortal = this.mortal.clone();
@@ -87,7 +87,12 @@ class ScanSeesWrites extends CheckBase {
     }
   }
 
-  private judge(scan: Scan, event: EventOf<'client.scanned'>, record: TraceRecord, report: Report): void {
+  private judge(
+    scan: Scan,
+    event: EventOf<'client.scanned'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     this.evaluations++;
     const wrong = event.keys.find((key, i) => this.neverHeld(scan, key, event.values[i]));
     const says =

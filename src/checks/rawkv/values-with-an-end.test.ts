@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { linearizability } from './linearizability.ts';
 import { readYourWrites } from './read-your-writes.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 /**
  * The expiry of the test value, in seconds. These tests cover how the checks of reads treat a time to live: the clock of the store that
@@ -30,22 +30,22 @@ function expired(history: TraceBuilder, wallMs: number): TraceBuilder {
 
 describe.each([linearizability, readYourWrites])('$id', (check) => {
   it('accepts that nothing is read when the time is over', () => {
-    expect(judge(check, expired(written(), EXPIRE_S * 1_000)).words).toEqual([]);
+    expect(runCheck(check, expired(written(), EXPIRE_S * 1_000)).words).toEqual([]);
   });
 
   it('reports a value taken for absent too early, one that has no end, and one that nobody said was met', () => {
-    expect(judge(check, expired(written(), EXPIRE_S * 1_000 - 1)).words).toHaveLength(1);
-    expect(judge(check, expired(written(null), EXPIRE_S * 1_000)).words).toHaveLength(1);
-    expect(judge(check, written().got(2, 'a', null, 10)).words).toHaveLength(1);
+    expect(runCheck(check, expired(written(), EXPIRE_S * 1_000 - 1)).words).toHaveLength(1);
+    expect(runCheck(check, expired(written(null), EXPIRE_S * 1_000)).words).toHaveLength(1);
+    expect(runCheck(check, written().got(2, 'a', null, 10)).words).toHaveLength(1);
   });
 });
 
 it('a value does not come back', () => {
   const history = expired(written(), EXPIRE_S * 1_000).got(3, 'a', '1', 10);
-  expect(judge(linearizability, history).words).toHaveLength(1);
+  expect(runCheck(linearizability, history).words).toHaveLength(1);
 });
 
 it('a read does not meet an expired version when a newer one was acknowledged', () => {
   const history = expired(written().put(4, 'a', '2', 20), 2 * EXPIRE_S * 1_000);
-  expect(judge(readYourWrites, history).words).toHaveLength(1);
+  expect(runCheck(readYourWrites, history).words).toHaveLength(1);
 });

@@ -1,9 +1,9 @@
 import { hash32 } from '../../base/hash.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { ListChunks } from '../basis/chunks.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 
 const INFO = {
@@ -32,26 +32,26 @@ class VersionUniqueness extends CheckBase {
   /** Per key of the upstream cluster: its newest versions. */
   private versions = new ListChunks<Versions>();
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => {
       if (write.cluster === 'upstream') this.judge(write, applied, report);
     });
   }
 
-  clone(basis: Basis): VersionUniqueness {
+  clone(basis: SharedCheckState): VersionUniqueness {
     const copy = new VersionUniqueness(basis);
     copy.evaluations = this.evaluations;
     copy.versions = this.versions.clone();
     return copy;
   }
 
-  private judge(write: Proposal, applied: Applied, report: Report): void {
+  private judge(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     this.evaluations++;
     const key = this.keys.idOf(write.key);
     const known = this.versions.get(key) ?? [];

@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { EpochRule } from '../../model/words/violations/regions.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -35,7 +35,7 @@ class EpochArithmetic extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'region.merge-committed') this.absorbing.set(event.store, event.source);
     else if (event.kind === 'region.updated') this.onUpdated(event, record, report);
@@ -54,7 +54,7 @@ class EpochArithmetic extends CheckBase {
     return copy;
   }
 
-  private onUpdated(event: Updated, record: TraceRecord, report: Report): void {
+  private onUpdated(event: Updated, record: TraceRecord, report: ReportViolation): void {
     const key = `${event.store}/${event.region}`;
     const before = this.epochs.get(key) ?? null;
     this.epochs.set(key, { version: event.version, confVer: event.confVer, stores: event.stores });

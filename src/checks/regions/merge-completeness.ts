@@ -1,10 +1,10 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByPeer } from '../basis/region-rows.ts';
+import type { PeerColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'merge-completeness',
@@ -43,16 +43,16 @@ interface Late {
 
 class MergeCompleteness extends CheckBase {
   /** The last applied index of each peer; absent if the store has no peer of the Region. */
-  private readonly applied: ByPeer<number>;
+  private readonly applied: PeerColumn<number>;
   private prepared = new Map<RegionId, Prepared>();
   private late = new Map<RegionId, ReadonlyMap<number, Late>>();
 
-  constructor({ rows }: Basis) {
+  constructor({ rows }: SharedCheckState) {
     super(INFO);
     this.applied = rows.byPeer(INFO.id);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raft.applied':
@@ -86,7 +86,7 @@ class MergeCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: Basis): MergeCompleteness {
+  clone(basis: SharedCheckState): MergeCompleteness {
     const copy = new MergeCompleteness(basis);
     copy.evaluations = this.evaluations;
     copy.prepared = new Map(this.prepared);
@@ -94,7 +94,7 @@ class MergeCompleteness extends CheckBase {
     return copy;
   }
 
-  private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: Report): void {
+  private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: ReportViolation): void {
     const last = event.from + event.terms.length - 1;
     this.applied.set(event.region, event.store, last);
     const late = this.late.get(event.region);
@@ -123,7 +123,11 @@ class MergeCompleteness extends CheckBase {
     this.late.set(event.region, new Map([...known, [event.index, write]]));
   }
 
-  private onCommitted(event: EventOf<'region.merge-committed'>, record: TraceRecord, report: Report): void {
+  private onCommitted(
+    event: EventOf<'region.merge-committed'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     this.evaluations++;
     const applied = this.applied.get(event.source, event.store);
     if (applied !== undefined && applied >= event.sourceIndex) return;

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -29,7 +29,7 @@ class MergeRollback extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'region.merge-prepared')
       this.prepared.set(`${event.store}/${event.region}`, event.index);
@@ -51,7 +51,7 @@ class MergeRollback extends CheckBase {
   private onRolledBack(
     event: EventOf<'region.merge-rolled-back'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const index = this.prepared.get(`${event.store}/${event.region}`);
     // The store got the PrepareMerge through a snapshot, so it is not known which merge is rolled back.
@@ -59,7 +59,13 @@ class MergeRollback extends CheckBase {
     this.onEnd(event.region, index, { how: 'rolled back', store: event.store }, record, report);
   }
 
-  private onEnd(source: RegionId, index: number, end: End, record: TraceRecord, report: Report): void {
+  private onEnd(
+    source: RegionId,
+    index: number,
+    end: End,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     this.evaluations++;
     const merge = `${source}/${index}`;
     const known = this.ends.get(merge);

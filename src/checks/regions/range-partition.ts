@@ -3,9 +3,9 @@ import type { ClusterName, ProcessId, RegionId, StoreId } from '../../model/ids.
 import type { KeyRange } from '../../model/region.ts';
 import { endsBefore, rangesOverlap } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import { keysOf } from '../../model/words/formats.ts';
+import { formatKeyRange } from '../../model/words/formats.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -82,7 +82,7 @@ class RangePartition extends CheckBase {
     return this.pending !== null;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const event = record.event;
     if (this.pending !== null && (record.item !== this.pending.item || event.kind === 'run.drained')) {
       this.judge(this.pending, report);
@@ -132,7 +132,7 @@ class RangePartition extends CheckBase {
     return copy;
   }
 
-  private onUpdated(event: EventOf<'region.updated'>, record: TraceRecord, report: Report): void {
+  private onUpdated(event: EventOf<'region.updated'>, record: TraceRecord, report: ReportViolation): void {
     this.storeOf.set(record.by, event.store);
     this.pending = record;
     if (event.reason !== 'bootstrap') this.serve(event.cluster, record);
@@ -166,7 +166,7 @@ class RangePartition extends CheckBase {
       this.evaluations++;
       if (known.startKey !== event.startKey || known.endKey !== event.endKey) {
         const { region, store } = event;
-        const ranges = [keysOf(event), store, keysOf(known), known.store] as const;
+        const ranges = [formatKeyRange(event), store, formatKeyRange(known), known.store] as const;
         const says = ['range-partition.two-ranges', region, version, ...ranges] as const;
         report(this.violation(record, region, store, says));
       }
@@ -213,7 +213,7 @@ class RangePartition extends CheckBase {
     this.pending = record;
   }
 
-  private judge(record: TraceRecord, report: Report): void {
+  private judge(record: TraceRecord, report: ReportViolation): void {
     this.pending = null;
     for (const cluster of ['upstream', 'recovery'] as const) {
       if (!this.serving[cluster] || !this.changed[cluster]) continue;
@@ -247,7 +247,7 @@ class RangePartition extends CheckBase {
     return true;
   }
 
-  private judgeCluster(cluster: ClusterName, record: TraceRecord, report: Report): void {
+  private judgeCluster(cluster: ClusterName, record: TraceRecord, report: ReportViolation): void {
     const regions: Authority[] = [];
     for (const region of this.regions.values()) {
       if (region.cluster === cluster && !region.merged) regions.push(region);
@@ -264,7 +264,7 @@ class RangePartition extends CheckBase {
     this.standing[cluster] = standing;
   }
 
-  private judgeStore(store: StoreId, id: RegionId, record: TraceRecord, report: Report): void {
+  private judgeStore(store: StoreId, id: RegionId, record: TraceRecord, report: ReportViolation): void {
     const locals = this.local.get(store);
     const local = locals?.get(id);
     if (locals === undefined || local === undefined || local.merging) return;
@@ -272,7 +272,7 @@ class RangePartition extends CheckBase {
       if (otherId === id || other.merging) continue;
       this.evaluations++;
       if (!rangesOverlap(local, other)) continue;
-      const ranges = [id, keysOf(local), otherId, keysOf(other)] as const;
+      const ranges = [id, formatKeyRange(local), otherId, formatKeyRange(other)] as const;
       report(this.violation(record, id, store, ['range-partition.overlap-on-store', store, ...ranges]));
       return;
     }
@@ -294,7 +294,7 @@ function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): r
     if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {
       found.push(gapAt(region, cluster, { startKey: reach?.endKey ?? '', endKey: region.startKey }));
     } else if (reach !== null && rangesOverlap(reach, region)) {
-      const both = [reach.id, keysOf(reach), region.id, keysOf(region)] as const;
+      const both = [reach.id, formatKeyRange(reach), region.id, formatKeyRange(region)] as const;
       found.push({
         says: ['range-partition.overlap', cluster, ...both],
         region: region.id,
@@ -309,7 +309,7 @@ function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): r
 }
 
 function gapAt({ id, store }: Authority, cluster: ClusterName, gap: KeyRange): Flaw {
-  return { says: ['range-partition.gap', cluster, keysOf(gap)], region: id, store };
+  return { says: ['range-partition.gap', cluster, formatKeyRange(gap)], region: id, store };
 }
 
 function compareEpochs(

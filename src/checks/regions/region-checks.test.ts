@@ -4,12 +4,12 @@ import type { RaftRole } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { commitOrder } from '../raft/commit-order.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import { leaderCalm } from '../raft/leader-calm.ts';
 import { mergeCompleteness } from './merge-completeness.ts';
 import { mergeRollback } from './merge-rollback.ts';
 import { splitKeys } from './split-keys.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 
 class Trace extends TraceBuilder {
   prepared(region: number, store: number, index: number, version = 2): this {
@@ -58,7 +58,7 @@ describe('commit order', () => {
       .recovered(1, 1, { term: 5, commit: 7, applied: 6, last: 7 })
       .committed(1, 1, 7, 5)
       .applied(1, 1, 7, '5:2');
-    expect(judge(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrder, history).words).toEqual([]);
   });
 
   it('lets a leader apply what its own disk lacks, also just after it stepped down', () => {
@@ -69,7 +69,7 @@ describe('commit order', () => {
       .applied(1, 1, 6, '6:1')
       .role(1, 1, 7, 'follower')
       .applied(1, 1, 7, '6:2');
-    expect(judge(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrder, history).words).toEqual([]);
   });
 
   it('knows that entries came and were committed while a snapshot was on its way to the disk', () => {
@@ -78,7 +78,7 @@ describe('commit order', () => {
       .snapshot(1, 1, 6, 5)
       .persisted(1, 1, 8, 5)
       .applied(1, 1, 7, '5:1 5:2');
-    expect(judge(commitOrder, history).words).toEqual([]);
+    expect(runCheck(commitOrder, history).words).toEqual([]);
   });
 
   it.each([
@@ -104,7 +104,7 @@ describe('commit order', () => {
       'on disk only up to 5',
     ],
   ])('reports %s', (_, history, words) => {
-    const verdict = judge(commitOrder, history);
+    const verdict = runCheck(commitOrder, history);
     expect(verdict.words).toHaveLength(1);
     expect(verdict.words[0]).toContain(words);
   });
@@ -123,7 +123,7 @@ describe('epoch arithmetic', () => {
       .region(2, 1, 'prepare-merge', ['m', ''], 4, { confVer: 3, index: 32 })
       .merged(1, 1, 2, 32)
       .region(1, 1, 'commit-merge', ['c', ''], 5, { confVer: 2, index: 10 });
-    expect(judge(epochArithmetic, history).words).toEqual([]);
+    expect(runCheck(epochArithmetic, history).words).toEqual([]);
   });
 
   it.each([
@@ -153,7 +153,7 @@ describe('epoch arithmetic', () => {
         .region(1, 2, 'split', ['c', 'm'], 3, { index: 8 }),
     ],
   ])('reports %s', (_, history) => {
-    expect(judge(epochArithmetic, history).words).toHaveLength(1);
+    expect(runCheck(epochArithmetic, history).words).toHaveLength(1);
   });
 });
 
@@ -174,8 +174,8 @@ describe('split keys', () => {
     });
 
   it('accepts a user key and reports one with a timestamp behind it', () => {
-    expect(judge(splitKeys, split(encodeRawKey('k')))).toMatchObject({ words: [], evaluations: 1 });
-    expect(judge(splitKeys, split(encodeRawKey('k') + encodeTsSuffix(7 as Ts))).words).toHaveLength(1);
+    expect(runCheck(splitKeys, split(encodeRawKey('k')))).toMatchObject({ words: [], evaluations: 1 });
+    expect(runCheck(splitKeys, split(encodeRawKey('k') + encodeTsSuffix(7 as Ts))).words).toHaveLength(1);
   });
 });
 
@@ -188,19 +188,23 @@ describe('merge completeness', () => {
       .proposed({ region: 2, index: 9, key: 'x', ts: 9, version: 1 })
       .applied(2, 1, 9, '5:9')
       .merged(1, 1, 2, 7);
-    expect(judge(mergeCompleteness, history).words).toEqual([]);
+    expect(runCheck(mergeCompleteness, history).words).toEqual([]);
   });
 
   it('reports a source that is behind, and one that is gone', () => {
-    expect(judge(mergeCompleteness, source().merged(1, 1, 2, 12)).words[0]).toContain('applied only up to 8');
-    expect(judge(mergeCompleteness, source().gone(2, 1).merged(1, 1, 2, 7)).words[0]).toContain('was gone');
+    expect(runCheck(mergeCompleteness, source().merged(1, 1, 2, 12)).words[0]).toContain(
+      'applied only up to 8',
+    );
+    expect(runCheck(mergeCompleteness, source().gone(2, 1).merged(1, 1, 2, 7)).words[0]).toContain(
+      'was gone',
+    );
   });
 
   it('reports a write that took effect after the PrepareMerge', () => {
     const history = source()
       .proposed({ region: 2, index: 9, key: 'x', ts: 9, version: 2 })
       .applied(2, 1, 9, '5:9');
-    expect(judge(mergeCompleteness, history).words).toEqual([
+    expect(runCheck(mergeCompleteness, history).words).toEqual([
       'Region 2: the write of key x through store 1 took effect at entry 9, after the PrepareMerge at 7',
     ]);
   });
@@ -215,14 +219,16 @@ describe('merge or rollback', () => {
       .rolledBack(2, 2)
       .prepared(2, 1, 20)
       .merged(1, 1, 2, 20);
-    expect(judge(mergeRollback, history)).toMatchObject({ words: [], evaluations: 3 });
+    expect(runCheck(mergeRollback, history)).toMatchObject({ words: [], evaluations: 3 });
   });
 
   it('reports both of one merge, in either order', () => {
     const both = trace().prepared(2, 1, 7).prepared(2, 2, 7);
-    expect(judge(mergeRollback, both.merged(1, 2, 2, 7).rolledBack(2, 1)).words).toHaveLength(1);
+    expect(runCheck(mergeRollback, both.merged(1, 2, 2, 7).rolledBack(2, 1)).words).toHaveLength(1);
     const other = trace().prepared(2, 1, 7).rolledBack(2, 1).merged(1, 2, 2, 7);
-    expect(judge(mergeRollback, other).words[0]).toContain('committed on store 2 and rolled back on store 1');
+    expect(runCheck(mergeRollback, other).words[0]).toContain(
+      'committed on store 2 and rolled back on store 1',
+    );
   });
 });
 
@@ -231,19 +237,19 @@ describe('calm leadership', () => {
     const history = trace();
     for (let term = 6; term < 12; term++)
       history.role(1, 1, term, 'candidate').voted(1, 1, term, 11).voted(1, 2, term, 12);
-    expect(judge(leaderCalm, history).words).toEqual([]);
+    expect(runCheck(leaderCalm, history).words).toEqual([]);
   });
 
   it('reports a peer that runs its term up alone', () => {
     const history = trace();
     for (let term = 6; term < 12; term++) history.role(1, 1, term, 'candidate').voted(1, 1, term, 11);
-    expect(judge(leaderCalm, history).words).toHaveLength(1);
+    expect(runCheck(leaderCalm, history).words).toHaveLength(1);
   });
 
   it('counts a term once, however often a crash makes the peer begin it again', () => {
     const history = trace();
     for (let i = 0; i < 6; i++) history.role(1, 1, 6, 'candidate').voted(1, 1, 6, 11);
-    expect(judge(leaderCalm, history).words).toEqual([]);
+    expect(runCheck(leaderCalm, history).words).toEqual([]);
   });
 
   it('reports an old leader that goes on, but not one that is paused or whose peer was removed', () => {
@@ -256,27 +262,29 @@ describe('calm leadership', () => {
       for (let i = 0; i < 600; i++) history.committed(9, 3, 100 + i, 6);
       return history;
     };
-    expect(judge(leaderCalm, later(replaced())).words[0]).toContain('store 1 still believes that it leads');
-    expect(judge(leaderCalm, later(replaced().follows(1, 1, 7, 2))).words).toEqual([]);
+    expect(runCheck(leaderCalm, later(replaced())).words[0]).toContain(
+      'store 1 still believes that it leads',
+    );
+    expect(runCheck(leaderCalm, later(replaced().follows(1, 1, 7, 2))).words).toEqual([]);
     expect(
-      judge(leaderCalm, later(replaced().add({ kind: 'process.paused', process: 'store-1' }))).words,
+      runCheck(leaderCalm, later(replaced().add({ kind: 'process.paused', process: 'store-1' }))).words,
     ).toEqual([]);
     const removed = { kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] } as const;
-    expect(judge(leaderCalm, later(replaced().add(removed))).words).toEqual([]);
+    expect(runCheck(leaderCalm, later(replaced().add(removed))).words).toEqual([]);
     // However quickly a leader was replaced, as by a transfer, it gets its election timeouts to step down.
-    const check = leaderCalm.create(new Basis(0, false, [], 1_000_000));
+    const check = leaderCalm.create(new SharedCheckState(0, false, [], 1_000_000));
     const found: unknown[] = [];
     for (const record of later(replaced()).records) check.observe(record, (each) => found.push(each));
     expect(found).toEqual([]);
     const elsewhere = { ...removed, store: 3 };
-    expect(judge(leaderCalm, later(replaced().add(elsewhere))).words).toHaveLength(1);
+    expect(runCheck(leaderCalm, later(replaced().add(elsewhere))).words).toHaveLength(1);
   });
 
   it('does not wait for a leader to step down that was removed before the next was elected', () => {
     const afterRemovalFrom = (store: number): readonly string[] => {
       const history = trace().leader(1, 1, 6).gone(1, store).leader(1, 2, 7);
       for (let i = 0; i < 600; i++) history.committed(9, 3, i, 6);
-      return judge(leaderCalm, history).words;
+      return runCheck(leaderCalm, history).words;
     };
     expect(afterRemovalFrom(1)).toEqual([]);
     expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it leads')]);

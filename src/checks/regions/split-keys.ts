@@ -1,5 +1,5 @@
 import { decodeMemcomparable, encodeMemcomparable } from '../../model/key.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -17,7 +17,7 @@ class SplitKeys extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind !== 'region.updated') return;
     if (event.reason !== 'split' && event.reason !== 'split-new') return;

@@ -2,10 +2,10 @@ import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'store-id',
@@ -36,17 +36,17 @@ interface Streak {
 class StoreIdCheck extends CheckBase {
   /** The current series of refusals, by capture, Region and the store id that the capture asks for. */
   private streaks = new Map<string, Streak>();
-  private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
+  private readonly leaders: RegionColumn<{ readonly store: StoreId; readonly since: SimTime }>;
   /** When each process last crashed, or had a Region heartbeat to PD lost or held up. */
   private unheardAt = new Map<ProcessId, SimTime>();
   private faults = 0;
 
-  constructor(basis: Basis) {
+  constructor(basis: SharedCheckState) {
     super(INFO);
     this.leaders = basis.rows.byRegion(`${INFO.id} leaders`);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { at, event } = record;
     switch (event.kind) {
       case 'fault.began':
@@ -76,7 +76,7 @@ class StoreIdCheck extends CheckBase {
     }
   }
 
-  clone(basis: Basis): StoreIdCheck {
+  clone(basis: SharedCheckState): StoreIdCheck {
     const copy = new StoreIdCheck(basis);
     copy.evaluations = this.evaluations;
     copy.streaks = new Map(this.streaks);
@@ -99,7 +99,11 @@ class StoreIdCheck extends CheckBase {
     return (this.unheardAt.get(`store-${leader.store}`) ?? -Infinity) < leader.since;
   }
 
-  private judge(event: EventOf<'region.store-not-match'>, record: TraceRecord, report: Report): void {
+  private judge(
+    event: EventOf<'region.store-not-match'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { at } = record;
     const { from, region, meantFor, store } = event;
     const name = `${from} ${region} ${meantFor}`;

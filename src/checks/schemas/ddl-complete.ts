@@ -2,11 +2,16 @@ import { nameOfJob } from '../../model/catalogue.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { Arrival, CheckInfo, CheckSpec, Report } from '../check.ts';
-import { MissedJobs } from './missed-jobs.ts';
-import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
-import type { WatchedChangefeed, Say } from './schema-check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { TargetBacklog, CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
+import { MissedDdlJobs } from './missed-jobs.ts';
+import {
+  CHANGEFEED_EVENT_KINDS,
+  SCHEMA_CHECK_PRECONDITION,
+  raiseHighWaterMark,
+  SchemaCheck,
+} from './schema-check.ts';
+import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-complete',
@@ -15,29 +20,30 @@ const INFO = {
     'Once the checkpoint has passed a schema change, the target has that change. The exception is adding an index on a TiDB target: the changefeed does not wait for it, and the run has a warning until the index is built.',
   source: 'tiflow#1260; tiflow: cdc/sink/ddlsink/mysql/async_ddl.go',
   noticeable: true,
-  only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'changefeed.writes-to', 'ddl.applied', 'ddl.finished'],
+  only: SCHEMA_CHECK_PRECONDITION,
+  kinds: [...CHANGEFEED_EVENT_KINDS, 'changefeed.writes-to', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;
 
 class DdlComplete extends SchemaCheck {
-  private missed = new MissedJobs(this.basis);
+  private missed = new MissedDdlJobs(this.basis);
 
-  override observe(record: TraceRecord, report: Report): void {
+  override observe(record: TraceRecord, report: ReportViolation): void {
     super.observe(record, report);
     this.missed.observe(record.event);
   }
 
-  arrivals(): readonly Arrival[] {
+  arrivals(): readonly TargetBacklog[] {
     return this.missed.arrivals();
   }
 
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: Say,
+    say: ReportStatement,
   ): void {
-    if (event.kind === 'ddl.applied') raise(changefeed, `judged ${event.version}`, 1);
-    if (event.kind === 'ddl.finished' && !event.waited) raise(changefeed, `building ${event.version}`, 1);
+    if (event.kind === 'ddl.applied') raiseHighWaterMark(changefeed, `judged ${event.version}`, 1);
+    if (event.kind === 'ddl.finished' && !event.waited)
+      raiseHighWaterMark(changefeed, `building ${event.version}`, 1);
     if (event.kind !== 'changefeed.persisted') return;
     for (const job of this.catalogue.jobs) {
       if (job.ts <= changefeed.startTs || job.ts >= event.checkpoint || !this.owed.job(changefeed.id, job))
@@ -45,7 +51,7 @@ class DdlComplete extends SchemaCheck {
       this.evaluations++;
       if (changefeed.marks.has(`judged ${job.version}`) || changefeed.marks.has(`building ${job.version}`))
         continue;
-      raise(changefeed, `judged ${job.version}`, 1);
+      raiseHighWaterMark(changefeed, `judged ${job.version}`, 1);
       say(['ddl-complete.lost', changefeed.id, event.checkpoint, ...nameOfJob(job), job.ts]);
     }
   }
@@ -62,7 +68,7 @@ class DdlComplete extends SchemaCheck {
     return [...this.missed.caveats(this.id), ...building];
   }
 
-  clone(basis: Basis): DdlComplete {
+  clone(basis: SharedCheckState): DdlComplete {
     const copy = this.copyInto(new DdlComplete(INFO, basis));
     copy.missed = this.missed.clone(basis);
     return copy;

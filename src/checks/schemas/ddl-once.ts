@@ -2,10 +2,16 @@ import { nameOfJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
-import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
-import type { WatchedChangefeed, Say } from './schema-check.ts';
+import {
+  CHANGEFEED_EVENT_KINDS,
+  SCHEMA_CHECK_PRECONDITION,
+  raiseHighWaterMark,
+  SchemaCheck,
+  tableIdsOfJob,
+} from './schema-check.ts';
+import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-once',
@@ -14,23 +20,24 @@ const INFO = {
     'A schema change may reach the target twice, but is not executed again after a later row of its table was written there. While the target builds an index, duplicates of another schema change do not queue up behind it.',
   source: 'tiflow#6927; tiflow#10682',
   noticeable: true,
-  only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.queued', 'ddl.applied', 'recovery.began'],
+  only: SCHEMA_CHECK_PRECONDITION,
+  kinds: [...CHANGEFEED_EVENT_KINDS, 'sink.wrote', 'ddl.queued', 'ddl.applied', 'recovery.began'],
 } as const satisfies CheckInfo;
 
 class DdlOnce extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: Say,
+    say: ReportStatement,
   ): void {
     // Redo apply repeats a DDL job at its checkpoint, and then writes all later rows again, so start afresh.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
-    if (event.kind === 'sink.wrote') raise(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
+    if (event.kind === 'sink.wrote')
+      raiseHighWaterMark(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
     // ADD INDEX is exempt: it is sent again after a change of owner or a broken connection, and nothing can prevent that.
     if (event.kind === 'ddl.queued' && this.jobOf(event.version)?.op !== 'addIndex') {
       const copies = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
-      raise(changefeed, `queued ${event.version}`, copies);
+      raiseHighWaterMark(changefeed, `queued ${event.version}`, copies);
       this.evaluations++;
       if (copies > 1)
         say(['ddl-once.piled-up', changefeed.id, event.verb, event.table, event.ts, event.process, copies]);
@@ -39,16 +46,16 @@ class DdlOnce extends SchemaCheck {
     const job = this.jobOf(event.version);
     if (job === undefined) return;
     const again = changefeed.marks.has(`job ${job.version}`);
-    raise(changefeed, `job ${job.version}`, 1);
+    raiseHighWaterMark(changefeed, `job ${job.version}`, 1);
     this.evaluations++;
     const newest = Math.max(
-      ...tablesOf(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
+      ...tableIdsOfJob(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
     ) as Ts;
     if (again && event.error === null && newest > job.ts)
       say(['ddl-once.again', changefeed.id, ...nameOfJob(job), job.ts, event.process, newest]);
   }
 
-  clone(basis: Basis): DdlOnce {
+  clone(basis: SharedCheckState): DdlOnce {
     return this.copyInto(new DdlOnce(INFO, basis));
   }
 }

@@ -2,10 +2,16 @@ import { nameOfJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
-import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck, tablesOf } from './schema-check.ts';
-import type { WatchedChangefeed, Say } from './schema-check.ts';
+import {
+  CHANGEFEED_EVENT_KINDS,
+  SCHEMA_CHECK_PRECONDITION,
+  raiseHighWaterMark,
+  SchemaCheck,
+  tableIdsOfJob,
+} from './schema-check.ts';
+import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
 
 const INFO = {
   id: 'ddl-order',
@@ -14,29 +20,29 @@ const INFO = {
     'A schema change reaches the target after all rows of its table up to its commit ts, and before the first later one.',
   source: 'tiflow: cdc/owner/ddl_manager.go',
   noticeable: true,
-  only: ONLY,
-  kinds: [...CHANGEFEED_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
+  only: SCHEMA_CHECK_PRECONDITION,
+  kinds: [...CHANGEFEED_EVENT_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;
 
 class DdlOrder extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: Say,
+    say: ReportStatement,
   ): void {
     // A job also counts as arrived when the changefeed stops waiting for it: rows keep flowing while TiDB builds an index.
     if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
-      raise(changefeed, `job ${event.version}`, 1);
+      raiseHighWaterMark(changefeed, `job ${event.version}`, 1);
     if (event.kind !== 'sink.wrote') return;
     const { key, ts } = event;
     const table = tableOfKey(key);
     // A row that is no newer than one written before may be a repeat by a former writer.
     if (ts <= (changefeed.marks.get(`table ${table}`) ?? 0)) return;
-    raise(changefeed, `table ${table}`, ts);
+    raiseHighWaterMark(changefeed, `table ${table}`, ts);
     for (const job of this.catalogue.jobs) {
       if (
         job.ts <= changefeed.startTs ||
-        !tablesOf(job).includes(table) ||
+        !tableIdsOfJob(job).includes(table) ||
         !this.owed.job(changefeed.id, job)
       )
         continue;
@@ -55,7 +61,7 @@ class DdlOrder extends SchemaCheck {
     }
   }
 
-  clone(basis: Basis): DdlOrder {
+  clone(basis: SharedCheckState): DdlOrder {
     return this.copyInto(new DdlOrder(INFO, basis));
   }
 }

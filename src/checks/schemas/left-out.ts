@@ -1,13 +1,13 @@
 import { nameOfJob } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
-import { someKeys } from '../../model/verdict.ts';
+import { formatFirstKeys } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import type { NumberChunks } from '../basis/chunks.ts';
-import type { Proposal } from '../basis/effective-writes.ts';
+import type { WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTally } from '../basis/key-tally.ts';
-import { raise } from './schema-check.ts';
+import { raiseHighWaterMark } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
 /** Finds what a target lacks because a table left its changefeed, or joined it late. That breaks no guarantee, and is reported as damage. */
@@ -16,19 +16,27 @@ import type { WatchedChangefeed } from './schema-check.ts';
  * Counts an upstream write that the changefeed does not replicate because a schema change took its table out. Call with each upstream
  * write.
  */
-export function countIfLost(changefeed: WatchedChangefeed, { key, ts }: Proposal, basis: Basis): void {
+export function countLostTableWrite(
+  changefeed: WatchedChangefeed,
+  { key, ts }: WriteProposal,
+  basis: SharedCheckState,
+): void {
   if (basis.owed.row(changefeed.id, key, ts) !== false || basis.writes.isLate(key, ts)) return;
   const job = lostAt(changefeed, tableOfKey(key), ts, basis);
   if (job === null) return;
   const name = `lost ${job.version}`;
-  raise(changefeed, name, (changefeed.marks.get(name) ?? 0) + 1);
+  raiseHighWaterMark(changefeed, name, (changefeed.marks.get(name) ?? 0) + 1);
 }
 
 /**
  * Returns a caveat for each schema change that took a table out of the changefeed. Leaving the key range is never intended, so it is always
  * reported; a rename out of the filter is reported once it has cost a change.
  */
-export function lostTables(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
+export function lostTableCaveats(
+  changefeed: WatchedChangefeed,
+  check: string,
+  basis: SharedCheckState,
+): readonly Caveat[] {
   const { id, marks } = changefeed;
   return basis.writes.catalogue.jobs.flatMap((job): Caveat[] => {
     const size = marks.get(`lost ${job.version}`) ?? 0;
@@ -51,7 +59,11 @@ export function lostTables(changefeed: WatchedChangefeed, check: string, basis: 
  * Returns a caveat for each RENAME that the target ignored. A target keeps a table that left the filter, so a later RENAME to that name
  * fails with “table exists”, which a sink treats as success.
  */
-export function takenNames(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
+export function nameConflictCaveats(
+  changefeed: WatchedChangefeed,
+  check: string,
+  basis: SharedCheckState,
+): readonly Caveat[] {
   const { id, marks } = changefeed;
   const renames = basis.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
   return renames.flatMap((job, i): Caveat[] => {
@@ -75,12 +87,12 @@ export function takenNames(changefeed: WatchedChangefeed, check: string, basis: 
  * Returns a caveat for the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
  * negated for a delete.
  */
-export function rowsTakenInLate(
+export function lateTableCaveats(
   { id, startTs }: WatchedChangefeed,
   newest: NumberChunks,
   tally: KeyTally<true>,
   check: string,
-  basis: Basis,
+  basis: SharedCheckState,
 ): readonly Caveat[] {
   const { owed, writes, choices } = basis;
   const cause = choices.command('updateChangefeed', id);
@@ -99,13 +111,17 @@ export function rowsTakenInLate(
     {
       ...{ id: `${check}/${id}/taken-in`, kind: 'damage', check, size, unit: 'rows', keys },
       cause,
-      says: ['damage.taken-in-late', id, size, someKeys(keys, size)],
+      says: ['damage.taken-in-late', id, size, formatFirstKeys(keys, size)],
     },
   ];
 }
 
 /** True if the changefeed replicates this schema change, but no longer the table after it. */
-function loses({ id, startTs }: WatchedChangefeed, job: DoneJob, { owed }: Basis): boolean {
+function loses(
+  { id, startTs }: WatchedChangefeed,
+  job: CommittedDdlJob,
+  { owed }: SharedCheckState,
+): boolean {
   return (
     job.ts > (startTs ?? Infinity) &&
     job.after !== null &&
@@ -118,7 +134,12 @@ function loses({ id, startTs }: WatchedChangefeed, job: DoneJob, { owed }: Basis
  * Returns the schema change that took a table out of the changefeed before `ts`, or null. Follows the table back through its ids, to its
  * last job that the changefeed replicated.
  */
-function lostAt(changefeed: WatchedChangefeed, table: number, ts: number, basis: Basis): DoneJob | null {
+function lostAt(
+  changefeed: WatchedChangefeed,
+  table: number,
+  ts: number,
+  basis: SharedCheckState,
+): CommittedDdlJob | null {
   let id: number | undefined = table;
   for (const job of basis.writes.catalogue.jobs.toReversed()) {
     if (job.ts >= ts || job.after === null || job.after.id !== id) continue;

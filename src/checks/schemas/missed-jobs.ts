@@ -1,14 +1,14 @@
 import { nameOfJob, tablesAt } from '../../model/catalogue.ts';
-import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent } from '../../model/trace.ts';
-import { someKeys } from '../../model/verdict.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { Arrival } from '../check.ts';
-import { targetOf } from '../basis/choices.ts';
+import { formatFirstKeys } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { TargetBacklog } from '../check.ts';
+import { sinkTargetOf } from '../basis/choices.ts';
 
 /** The id, columns and indexes of each table, by table name. */
 type Tables = ReadonlyMap<string, readonly string[]>;
@@ -28,16 +28,19 @@ interface Target {
    * The schema changes that the target missed, by schema version, each with the changefeed that skipped it and the command that caused
    * that.
    */
-  readonly missed: ReadonlyMap<number, { readonly changefeed: ChangefeedId; readonly cause: Cause | null }>;
+  readonly missed: ReadonlyMap<
+    number,
+    { readonly changefeed: ChangefeedId; readonly cause: CausingCommand | null }
+  >;
 }
 
 /**
  * Tracks the schema changes that a target will never get, because an operator let its changefeed begin after them or filtered their table
  * out. Its maps are replaced, never mutated, so that clones share them.
  */
-export class MissedJobs {
+export class MissedDdlJobs {
   constructor(
-    private readonly basis: Basis,
+    private readonly basis: SharedCheckState,
     private writers: ReadonlyMap<ChangefeedId, Writer> = new Map(),
     private targets: ReadonlyMap<string, Target> = new Map(),
   ) {}
@@ -47,7 +50,7 @@ export class MissedJobs {
     const id = event.changefeed;
     const writer = this.writers.get(id);
     if (event.kind === 'changefeed.writes-to' || (event.kind === 'ddl.followed' && writer === undefined)) {
-      const target = targetOf(event.kind === 'ddl.followed' ? DEFAULT_SINK : event.sink);
+      const target = sinkTargetOf(event.kind === 'ddl.followed' ? DEFAULT_SINK : event.sink);
       if (target !== writer?.target) this.writers = new Map(this.writers).set(id, { target, fromTs: null });
     }
     if (writer === undefined) return;
@@ -66,7 +69,7 @@ export class MissedJobs {
       const newest = [...missed.values()].at(-1);
       if (newest === undefined) return [];
       const jobs = this.catalogue.jobs.filter(({ version }) => missed.has(version));
-      const named = someKeys(
+      const named = formatFirstKeys(
         jobs.map((job) => nameOfJob(job).join(' ')),
         jobs.length,
       );
@@ -80,7 +83,7 @@ export class MissedJobs {
     });
   }
 
-  arrivals(): Arrival[] {
+  arrivals(): TargetBacklog[] {
     return [...this.writers].flatMap(([changefeed, writer]) => {
       const target = this.targets.get(writer.target);
       return target === undefined || target.missed.size === 0
@@ -89,8 +92,8 @@ export class MissedJobs {
     });
   }
 
-  clone(basis: Basis): MissedJobs {
-    return new MissedJobs(basis, this.writers, this.targets);
+  clone(basis: SharedCheckState): MissedDdlJobs {
+    return new MissedDdlJobs(basis, this.writers, this.targets);
   }
 
   private get catalogue(): Catalogue {
@@ -140,7 +143,7 @@ export class MissedJobs {
    * True if the target needs this schema change, which includes a change to its table while the filter excluded that table. A table that is
    * new to the target begins with its current schema.
    */
-  private isNeeded(id: ChangefeedId, job: DoneJob, { baseTs }: Target): boolean {
+  private isNeeded(id: ChangefeedId, job: CommittedDdlJob, { baseTs }: Target): boolean {
     const { owed } = this.basis;
     const { after } = job;
     return (
@@ -149,7 +152,7 @@ export class MissedJobs {
   }
 
   /** True if some changefeed to this target must still deliver the schema change. If the change then does not arrive, that is a violation. */
-  private isOnItsWay(target: string, job: DoneJob): boolean {
+  private isOnItsWay(target: string, job: CommittedDdlJob): boolean {
     return [...this.writers].some(
       ([id, writer]) =>
         writer.target === target && job.ts > (writer.fromTs ?? Infinity) && this.basis.owed.job(id, job),
@@ -180,7 +183,7 @@ function partsOf({ id, columns, indexes = [] }: Table): readonly string[] {
 }
 
 /** Applies a schema change to `tables` as a database would: it finds the table by name, and changes only what the statement says. */
-function execute(tables: Tables, { before, after }: DoneJob): Tables {
+function execute(tables: Tables, { before, after }: CommittedDdlJob): Tables {
   const next = new Map(tables);
   const held = before === null ? [] : tables.get(before.name);
   if (held === undefined) return tables;

@@ -1,24 +1,24 @@
-import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import { CheckBase } from '../check.ts';
-import type { CheckInfo, Report } from '../check.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { CheckInfo, ReportViolation } from '../check.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 /** The kinds of event that every check of schema changes reads. */
-export const CHANGEFEED_KINDS = [
+export const CHANGEFEED_EVENT_KINDS = [
   'ddl.followed',
   'changefeed.persisted',
   'changefeed.overwritten',
   'changefeed.state-changed',
 ] as const;
 
-export const ONLY = 'changefeeds of a scenario with tables';
+export const SCHEMA_CHECK_PRECONDITION = 'changefeeds of a scenario with tables';
 
-export type Say = (says: ViolationStatement) => void;
+export type ReportStatement = (says: ViolationStatement) => void;
 
 /** What a schema check knows of a changefeed since its start, or since an operator last set its checkpoint. */
 export interface WatchedChangefeed {
@@ -38,7 +38,7 @@ export abstract class SchemaCheck extends CheckBase {
 
   constructor(
     info: CheckInfo,
-    protected readonly basis: Basis,
+    protected readonly basis: SharedCheckState,
   ) {
     super(info, basis.writes);
   }
@@ -47,17 +47,17 @@ export abstract class SchemaCheck extends CheckBase {
     return this.basis.writes.catalogue;
   }
 
-  protected get owed(): OwedTables {
+  protected get owed(): ReplicatedTables {
     return this.basis.owed;
   }
 
   protected abstract judge(
     event: TraceRecord['event'],
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: Say,
+    say: ReportStatement,
   ): void;
 
-  observe(record: TraceRecord, report: Report): void {
+  observe(record: TraceRecord, report: ReportViolation): void {
     this.basis.writes.tookEffect(record);
     const { event } = record;
     if (!('changefeed' in event)) return;
@@ -83,7 +83,7 @@ export abstract class SchemaCheck extends CheckBase {
       );
   }
 
-  protected jobOf(version: number): DoneJob | undefined {
+  protected jobOf(version: number): CommittedDdlJob | undefined {
     return this.catalogue.jobs.find((job) => job.version === version);
   }
 
@@ -96,10 +96,10 @@ export abstract class SchemaCheck extends CheckBase {
 }
 
 /** The ids that the table of a job has before and after it. */
-export function tablesOf({ before, after }: DoneJob): readonly number[] {
+export function tableIdsOfJob({ before, after }: CommittedDdlJob): readonly number[] {
   return [before, after].flatMap((table) => table?.id ?? []);
 }
 
-export function raise({ marks }: WatchedChangefeed, name: string, value: number): void {
+export function raiseHighWaterMark({ marks }: WatchedChangefeed, name: string, value: number): void {
   if (value > (marks.get(name) ?? 0)) marks.set(name, value);
 }

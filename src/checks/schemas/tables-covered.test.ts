@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initialTables } from '../../model/catalogue.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import { TraceBuilder } from '../testing.ts';
 import { tablesCovered } from './tables-covered.ts';
 
@@ -33,7 +33,7 @@ const sent = (table: string): TraceEvent => ({
 });
 
 function violations(...events: readonly TraceEvent[]) {
-  const basis = new Basis(undefined, false, [], 0, CATALOGUE);
+  const basis = new SharedCheckState(undefined, false, [], 0, CATALOGUE);
   const check = tablesCovered.create(basis);
   const found: unknown[] = [];
   for (const record of events.reduce((trace, event) => trace.add(event), new TraceBuilder()).records) {

@@ -1,17 +1,22 @@
-import { makesTable } from '../../model/catalogue.ts';
+import { createsTableId } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import { KeyTally } from '../basis/key-tally.ts';
-import { countIfLost, lostTables, rowsTakenInLate, takenNames } from './left-out.ts';
-import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
-import type { WatchedChangefeed, Say } from './schema-check.ts';
+import { countLostTableWrite, lostTableCaveats, lateTableCaveats, nameConflictCaveats } from './left-out.ts';
+import {
+  CHANGEFEED_EVENT_KINDS,
+  SCHEMA_CHECK_PRECONDITION,
+  raiseHighWaterMark,
+  SchemaCheck,
+} from './schema-check.ts';
+import type { WatchedChangefeed, ReportStatement } from './schema-check.ts';
 
 const INFO = {
   id: 'tables-covered',
@@ -20,9 +25,9 @@ const INFO = {
     'The checkpoint passes a timestamp only after every table that the filter selects at that time has been written up to it. The redo log passes it only after every such table has been pulled up to it. Nothing from a table that the filter excludes reaches the target.',
   source: 'tiflow#7682; tiflow#6277; tiflow#3607',
   noticeable: false,
-  only: ONLY,
+  only: SCHEMA_CHECK_PRECONDITION,
   kinds: [
-    ...CHANGEFEED_KINDS,
+    ...CHANGEFEED_EVENT_KINDS,
     'sink.flushed',
     'puller.resolved',
     'redo.durable',
@@ -44,14 +49,14 @@ class TablesCovered extends SchemaCheck {
   private newest = new NumberChunks();
   private readonly takenInLate = new Map<ChangefeedId, KeyTally<true>>();
 
-  override observe(record: TraceRecord, report: Report): void {
+  override observe(record: TraceRecord, report: ReportViolation): void {
     this.basis.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream') return;
       const key = this.basis.keys.idOf(write.key);
       if (write.ts >= Math.abs(this.newest.get(key)))
         this.newest.set(key, write.value === null ? 0 - write.ts : write.ts);
       for (const tally of this.takenInLate.values()) tally.touch(key);
-      for (const changefeed of this.changefeeds.values()) countIfLost(changefeed, write, this.basis);
+      for (const changefeed of this.changefeeds.values()) countLostTableWrite(changefeed, write, this.basis);
     });
     super.observe(record, report);
   }
@@ -59,15 +64,15 @@ class TablesCovered extends SchemaCheck {
   protected judge(
     event: TraceEvent,
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
-    say: Say,
+    say: ReportStatement,
   ): void {
     if (event.kind === 'sink.flushed' || event.kind === 'puller.resolved')
-      raise(changefeed, `${event.kind} ${/^\[t(\d+)_r/.exec(event.span)?.[1]}`, event.ts);
+      raiseHighWaterMark(changefeed, `${event.kind} ${/^\[t(\d+)_r/.exec(event.span)?.[1]}`, event.ts);
     else if (event.kind === 'changefeed.persisted')
       this.compare(changefeed, 'sink.flushed', event.checkpoint, say);
     else if (event.kind === 'redo.durable') this.compare(changefeed, 'puller.resolved', event.resolved, say);
     else if (event.kind === 'ddl.applied' && event.error !== null)
-      raise(changefeed, `ignored ${event.version}`, 1);
+      raiseHighWaterMark(changefeed, `ignored ${event.version}`, 1);
     else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, say);
     else if (event.kind === 'sink.wrote' && this.owed.hasFilter(changefeed.id))
       this.judgeChosen(changefeed, this.owed.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
@@ -78,9 +83,9 @@ class TablesCovered extends SchemaCheck {
       const tally = this.takenInLate.get(changefeed.id) ?? new KeyTally(this.basis.keys);
       this.takenInLate.set(changefeed.id, tally);
       return [
-        ...lostTables(changefeed, this.id, this.basis),
-        ...takenNames(changefeed, this.id, this.basis),
-        ...rowsTakenInLate(changefeed, this.newest, tally, this.id, this.basis),
+        ...lostTableCaveats(changefeed, this.id, this.basis),
+        ...nameConflictCaveats(changefeed, this.id, this.basis),
+        ...lateTableCaveats(changefeed, this.newest, tally, this.id, this.basis),
       ];
     });
   }
@@ -90,7 +95,7 @@ class TablesCovered extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     kind: 'sink.flushed' | 'puller.resolved',
     claimed: Ts,
-    say: Say,
+    say: ReportStatement,
   ): void {
     for (const { table, fromTs, untilTs } of this.tenures()) {
       const { id, name } = table;
@@ -100,7 +105,7 @@ class TablesCovered extends SchemaCheck {
       this.evaluations++;
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
       // Report each table only once.
-      raise(changefeed, `${kind} ${id}`, Infinity);
+      raiseHighWaterMark(changefeed, `${kind} ${id}`, Infinity);
       say([
         kind === 'sink.flushed' ? 'tables-covered.checkpoint' : 'tables-covered.redo',
         changefeed.id,
@@ -115,7 +120,7 @@ class TablesCovered extends SchemaCheck {
     const tenures = this.catalogue.initial.map((table): Tenure => ({ table, fromTs: 0, untilTs: Infinity }));
     for (const job of this.catalogue.jobs) {
       const { op, before, after, ts } = job;
-      if (after !== null && op !== 'renameTable' && !makesTable(job)) continue;
+      if (after !== null && op !== 'renameTable' && !createsTableId(job)) continue;
       const at = tenures.findLastIndex(({ table }) => table.id === before?.id);
       const ended = tenures[at];
       if (ended !== undefined) tenures[at] = { ...ended, untilTs: ts };
@@ -128,14 +133,14 @@ class TablesCovered extends SchemaCheck {
    * Reports a change that reached the target although no filter of the changefeed accepts its table. `name` is the table's name, or empty
    * for a raw key.
    */
-  private judgeChosen(changefeed: WatchedChangefeed, name: string, ts: Ts, say: Say): void {
+  private judgeChosen(changefeed: WatchedChangefeed, name: string, ts: Ts, say: ReportStatement): void {
     if (name === '' || changefeed.marks.has(`unchosen ${name}`) || !this.owed.neverChose(changefeed.id, name))
       return;
-    raise(changefeed, `unchosen ${name}`, 1);
+    raiseHighWaterMark(changefeed, `unchosen ${name}`, 1);
     say(['tables-covered.unchosen', changefeed.id, name, ts]);
   }
 
-  clone(basis: Basis): TablesCovered {
+  clone(basis: SharedCheckState): TablesCovered {
     const copy = this.copyInto(new TablesCovered(INFO, basis));
     copy.newest = this.newest.clone();
     return copy;

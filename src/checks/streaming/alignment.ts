@@ -1,16 +1,22 @@
 import type { Epoch } from '../../model/streaming/spec.ts';
-import { CATALOGUE, Catalogue } from './catalogue.ts';
-import { CHECKPOINTS, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
+import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
-const KINDS = [...CATALOGUE, 'stream.opening', 'stream.arrived', 'stream.took', 'stream.passed'] as const;
+const KINDS = [
+  ...VIEW_EVENT_KINDS,
+  'stream.opening',
+  'stream.arrived',
+  'stream.took',
+  'stream.passed',
+] as const;
 
 class Alignment {
-  private readonly views = new Catalogue();
+  private readonly views = new ViewCatalogue();
   /** For each actor of a join: the epoch of the barrier that each input has delivered and that the join has not forwarded yet. */
   private readonly delivered = new Map<string, (Epoch | null)[]>();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
     if (!('actor' in event)) return this.views.observe(event);
     const { stream, view } = event;
     const key = `${stream}/${event.actor}`;
@@ -30,12 +36,12 @@ class Alignment {
   }
 }
 
-export const streamAlignment = streamCheck(KINDS, Alignment, {
+export const streamAlignment = defineStreamCheck(KINDS, Alignment, {
   id: 'stream-alignment',
   title: 'Joins align barriers',
   words:
     'A join forwards a barrier only after both inputs have delivered it. Until then, it processes no row that follows the barrier.',
-  source: CHECKPOINTS,
+  source: CHECKPOINT_DESIGN_REF,
   noticeable: false,
   only: 'a materialized view with a join',
 });

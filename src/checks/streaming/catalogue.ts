@@ -6,13 +6,13 @@ import type { Select } from '../../model/streaming/sql.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 
 /** A view's definition, with the definitions of the views that it reads. A table has no inputs. */
-export interface Tree {
+export interface ViewTree {
   readonly name: ViewName;
   readonly select: Select;
-  readonly inputs: readonly Tree[];
+  readonly inputs: readonly ViewTree[];
 }
 
-export interface KnownView extends Tree {
+export interface TracedView extends ViewTree {
   readonly stream: string;
   readonly process: ProcessId;
   readonly creating: boolean;
@@ -20,7 +20,7 @@ export interface KnownView extends Tree {
   readonly committed: Epoch;
 }
 
-export const CATALOGUE = [
+export const VIEW_EVENT_KINDS = [
   'stream.defined',
   'stream.created',
   'stream.dropped',
@@ -28,18 +28,18 @@ export const CATALOGUE = [
   'stream.committed',
 ] as const;
 
-export function keyOf(stream: string, view: ViewName): string {
+export function viewKeyOf(stream: string, view: ViewName): string {
   return `${stream}/${view}`;
 }
 
 /** The materialized views of all streaming clusters, as reconstructed from the trace. */
-export class Catalogue {
-  private readonly views = new Map<string, KnownView>();
+export class ViewCatalogue {
+  private readonly views = new Map<string, TracedView>();
 
   observe(event: TraceEvent): void {
     if (!('stream' in event && 'view' in event)) return;
     const { stream, view: name } = event;
-    const key = keyOf(stream, name);
+    const key = viewKeyOf(stream, name);
     const known = this.views.get(key);
     if (event.kind === 'stream.defined') {
       const { sql, process, creating, snapshots } = event;
@@ -64,16 +64,16 @@ export class Catalogue {
     if (event.kind === 'stream.committed') this.views.set(key, { ...known, committed: event.epoch });
   }
 
-  get(stream: string, view: ViewName): KnownView | undefined {
-    return this.views.get(keyOf(stream, view));
+  get(stream: string, view: ViewName): TracedView | undefined {
+    return this.views.get(viewKeyOf(stream, view));
   }
 
-  all(stream: string): KnownView[] {
+  all(stream: string): TracedView[] {
     return [...this.views.values()].filter((view) => view.stream === stream);
   }
 
   /** Returns the views that a view reads in its own database, each with the epoch of the snapshot that it starts from. */
-  upstreams({ stream, name, inputs, snapshots }: KnownView): (KnownView & { readonly snapshot: Epoch })[] {
+  upstreams({ stream, name, inputs, snapshots }: TracedView): (TracedView & { readonly snapshot: Epoch })[] {
     return inputs.flatMap((input, i) => {
       const found = this.get(stream, input.name);
       return found === undefined || databaseOf(input.name) !== databaseOf(name)

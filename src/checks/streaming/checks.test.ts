@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { Policy, Position, Row, Scope } from '../../model/streaming/spec.ts';
+import type { QueryPolicy, FeedPosition, Row, CommitScope } from '../../model/streaming/spec.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 import { STREAM_CHECKS } from './index.ts';
-import { digestOf } from './oracle.ts';
+import { digestOfRows } from './oracle.ts';
 
 const stream = 'mv';
 const JOIN = 'SELECT a.id FROM accounts a JOIN rich r ON a.id = r.id';
-const at = (ts: number): Position => [ts as Ts];
+const at = (ts: number): FeedPosition => [ts as Ts];
 const balances = (...all: number[]): Row[] => all.map((balance, id) => [id, balance, null]);
 
 const defined = (view: string, sql: string, snapshot = 0): TraceEvent => ({
@@ -25,7 +25,7 @@ const committed = (
   view: string,
   epoch: number,
   prev = 0,
-  position: Position = [],
+  position: FeedPosition = [],
   rows: Row[] = [],
 ): TraceEvent => ({
   kind: 'stream.committed',
@@ -35,7 +35,7 @@ const committed = (
   prev,
   position,
   rows: rows.length,
-  digest: digestOf(rows),
+  digest: digestOfRows(rows),
 });
 const injected = (view: string, epoch: number): TraceEvent => ({
   kind: 'stream.injected',
@@ -52,7 +52,7 @@ const opening = (view: string, epoch = 0): TraceEvent => ({
   actor: 1,
   epoch,
 });
-const configured = (scope: Scope): TraceEvent => ({
+const configured = (scope: CommitScope): TraceEvent => ({
   kind: 'stream.configured',
   stream,
   scope,
@@ -67,7 +67,7 @@ const restarting = (...views: string[]): TraceEvent => ({
   cause: 'actor',
   culprit: 'rich',
 });
-const read = (policy: Policy, epochs: number[], rows: Row[]): TraceEvent => ({
+const read = (policy: QueryPolicy, epochs: number[], rows: Row[]): TraceEvent => ({
   kind: 'stream.read',
   stream,
   text: JOIN,
@@ -76,7 +76,7 @@ const read = (policy: Policy, epochs: number[], rows: Row[]): TraceEvent => ({
   version: 0,
   epochs,
   rows: rows.length,
-  digest: digestOf(rows),
+  digest: digestOfRows(rows),
 });
 const ofJoin = { stream, view: 'alike', actor: 1 };
 const arrived = (input: number): TraceEvent => ({ kind: 'stream.arrived', ...ofJoin, input, epoch: 7 });
@@ -295,8 +295,8 @@ test.each(PLANTED)('%s: %s', (says, _, events) => {
     STREAM_CHECKS.find(({ id }) => says.startsWith(`${id}.`)),
     'check',
   );
-  const right = judge(check, history(events(false)));
+  const right = runCheck(check, history(events(false)));
   expect(right.words).toEqual([]);
   expect(right.evaluations).toBeGreaterThan(0);
-  expect(judge(check, history(events(true))).violations.map((found) => found.says[0])).toEqual([says]);
+  expect(runCheck(check, history(events(true))).violations.map((found) => found.says[0])).toEqual([says]);
 });

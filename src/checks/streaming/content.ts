@@ -1,22 +1,22 @@
 import { databaseOf } from '../../model/streaming/spec.ts';
-import type { Position } from '../../model/streaming/spec.ts';
-import { CATALOGUE, Catalogue } from './catalogue.ts';
-import type { Tree } from './catalogue.ts';
-import { Upstream, digestOf } from './oracle.ts';
-import { CHECKPOINTS, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import type { FeedPosition } from '../../model/streaming/spec.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
+import type { ViewTree } from './catalogue.ts';
+import { UpstreamRowHistory, digestOfRows } from './oracle.ts';
+import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 class Content {
-  readonly upstream = new Upstream();
-  private readonly views = new Catalogue();
+  readonly upstream = new UpstreamRowHistory();
+  private readonly views = new ViewCatalogue();
 
-  observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, demand: CheckAssertion): void {
     this.views.observe(event);
     const known = this.views.get(event.stream, event.view);
     if (event.kind !== 'stream.committed' || known === undefined) return;
     const { stream, view, epoch, position } = event;
     const { rows } = this.upstream.viewAt(known, position);
-    demand(rows.length === event.rows && digestOf(rows) === event.digest, [
+    demand(rows.length === event.rows && digestOfRows(rows) === event.digest, [
       'stream-content.differs',
       stream,
       view,
@@ -35,8 +35,8 @@ class Content {
 
 /** Returns the tables that a view depends on within its database, once for each path to them, with how far they were read on that path. */
 function tablesOf(
-  { name, inputs }: Tree,
-  position: Position[number] | undefined,
+  { name, inputs }: ViewTree,
+  position: FeedPosition[number] | undefined,
 ): (readonly [string, unknown])[] {
   if (typeof position !== 'object' || position === null) return [];
   if (inputs.length === 0) return [[name, position[0]]];
@@ -45,11 +45,11 @@ function tablesOf(
   );
 }
 
-export const streamContent = streamCheck(CATALOGUE, Content, {
+export const streamContent = defineStreamCheck(VIEW_EVENT_KINDS, Content, {
   id: 'stream-content',
   title: 'A view matches its defining query',
   words:
     'The rows that a view commits equal the result of its defining query over the TiKV tables, as of the changefeed position that is committed with them. A restart neither loses nor repeats a change.',
-  source: CHECKPOINTS,
+  source: CHECKPOINT_DESIGN_REF,
   noticeable: true,
 });

@@ -1,21 +1,21 @@
-import { CATALOGUE, Catalogue, keyOf } from './catalogue.ts';
-import { PARTIAL, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue, viewKeyOf } from './catalogue.ts';
+import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
-const KINDS = [...CATALOGUE, 'stream.injected', 'stream.joined', 'stream.opening'] as const;
+const KINDS = [...VIEW_EVENT_KINDS, 'stream.injected', 'stream.joined', 'stream.opening'] as const;
 
 class CreatedBelow {
-  private readonly views = new Catalogue();
+  private readonly views = new ViewCatalogue();
   private readonly joined = new Set<string>();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
     const { stream } = event;
     this.views.observe(event);
-    if (event.kind === 'stream.joined') this.joined.add(keyOf(stream, event.view));
-    if (event.kind === 'stream.opening') this.joined.delete(keyOf(stream, event.view));
+    if (event.kind === 'stream.joined') this.joined.add(viewKeyOf(stream, event.view));
+    if (event.kind === 'stream.opening') this.joined.delete(viewKeyOf(stream, event.view));
     if (event.kind !== 'stream.injected') return;
     for (const view of event.views.flatMap((name) => this.views.get(stream, name) ?? [])) {
-      if (!view.creating || this.joined.has(keyOf(stream, view.name))) continue;
+      if (!view.creating || this.joined.has(viewKeyOf(stream, view.name))) continue;
       for (const { name, committed, snapshot } of this.views.upstreams(view)) {
         const epoch = Math.max(event.epoch, snapshot);
         demand(epoch <= committed, ['stream-created-below.ahead', stream, view.name, epoch, name, committed]);
@@ -24,12 +24,12 @@ class CreatedBelow {
   }
 }
 
-export const streamCreatedBelow = streamCheck(KINDS, CreatedBelow, {
+export const streamCreatedBelow = defineStreamCheck(KINDS, CreatedBelow, {
   id: 'stream-created-below',
   title: 'A new view reads only committed epochs',
   words:
     'Until a new view joins the streaming graph, it processes only epochs that its upstream views have committed.',
-  source: PARTIAL,
+  source: PARTIAL_CHECKPOINT_REF,
   noticeable: false,
   only: 'a materialized view that is created during the run',
 });

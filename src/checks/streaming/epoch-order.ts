@@ -1,7 +1,7 @@
 import type { Epoch } from '../../model/streaming/spec.ts';
-import { keyOf } from './catalogue.ts';
-import { CHECKPOINTS, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { viewKeyOf } from './catalogue.ts';
+import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.committed'] as const;
 
@@ -10,13 +10,13 @@ class EpochOrder {
   /** For each view: the checkpoint epochs injected since it was opened that it has not committed yet. */
   private readonly injected = new Map<string, Epoch[]>();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
     if (event.kind === 'stream.injected') {
       if (event.checkpoint && event.epoch > 0)
-        for (const view of event.views) this.injected.get(keyOf(event.stream, view))?.push(event.epoch);
+        for (const view of event.views) this.injected.get(viewKeyOf(event.stream, view))?.push(event.epoch);
       return;
     }
-    const key = keyOf(event.stream, event.view);
+    const key = viewKeyOf(event.stream, event.view);
     if (event.kind === 'stream.defined') this.committed.delete(key);
     else if (event.kind === 'stream.opening') this.injected.set(key, []);
     else {
@@ -35,11 +35,11 @@ class EpochOrder {
   }
 }
 
-export const streamEpochOrder = streamCheck(KINDS, EpochOrder, {
+export const streamEpochOrder = defineStreamCheck(KINDS, EpochOrder, {
   id: 'stream-epoch-order',
   title: 'Epochs commit in order',
   words:
     'A view commits the checkpoints of its current actor in the order in which their barriers were injected. Each has a higher epoch than the previous one, and builds on it.',
-  source: CHECKPOINTS,
+  source: CHECKPOINT_DESIGN_REF,
   noticeable: false,
 });

@@ -1,13 +1,13 @@
 import { databaseOf, metaOf } from '../../model/streaming/spec.ts';
 import type { Epoch, ViewName } from '../../model/streaming/spec.ts';
 import type { EventOf } from '../../model/trace.ts';
-import { CATALOGUE, Catalogue } from './catalogue.ts';
-import type { KnownView } from './catalogue.ts';
-import { streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
+import type { TracedView } from './catalogue.ts';
+import { defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const OF_CLUSTER = [
-  ...CATALOGUE,
+  ...VIEW_EVENT_KINDS,
   'stream.configured',
   'stream.restarting',
   'stream.running',
@@ -42,7 +42,7 @@ class Table {
 class Cluster {
   /** Since when the meta node has been running with the current settings; Infinity while it is down or paused. */
   ableSince = 0;
-  private readonly views = new Catalogue();
+  private readonly views = new ViewCatalogue();
   private readonly tables = new Map<ViewName, Table>();
   private readonly restarting = new Set<ViewName>();
   private readonly merging = new Set<ViewName>();
@@ -50,7 +50,7 @@ class Cluster {
 
   constructor(private params: EventOf<'stream.configured'>) {}
 
-  observe(event: EventIn<typeof OF_CLUSTER>, demand: Demand, at: number): void {
+  observe(event: EventOfKinds<typeof OF_CLUSTER>, demand: CheckAssertion, at: number): void {
     this.views.observe(event);
     if (event.kind === 'stream.configured') {
       this.params = event;
@@ -63,7 +63,7 @@ class Cluster {
   }
 
   /** Checks that the meta node keeps injecting and committing barriers for running tables while other views restart. */
-  judgeProgress(demand: Demand, at: number): void {
+  judgeProgress(demand: CheckAssertion, at: number): void {
     const { stream, intervalUs, isolation } = this.params;
     const [other] = this.restarting;
     if (other === undefined || !isolation || this.committing || this.merging.size > 0) return;
@@ -74,7 +74,7 @@ class Cluster {
     }
   }
 
-  private follow(view: ViewName, event: EventIn<typeof OF_CLUSTER>, at: number): void {
+  private follow(view: ViewName, event: EventOfKinds<typeof OF_CLUSTER>, at: number): void {
     const table = this.tables.get(view);
     switch (event.kind) {
       case 'stream.restarting':
@@ -107,7 +107,7 @@ class Cluster {
 
   private judgeRestart(
     { stream, views, cause, culprit }: EventOf<'stream.restarting'>,
-    demand: Demand,
+    demand: CheckAssertion,
   ): void {
     if (cause === 'commit') this.committing = false;
     if (!this.params.isolation || this.params.scope === 'global' || culprit === metaOf(stream)) return;
@@ -123,7 +123,7 @@ class Cluster {
       );
   }
 
-  private drags(view: KnownView, other: KnownView): boolean {
+  private drags(view: TracedView, other: TracedView): boolean {
     const { scope } = this.params;
     if (scope === 'view' || databaseOf(view.name) !== databaseOf(other.name)) return false;
     return scope === 'database' || other.inputs.some(({ name }) => name === view.name);
@@ -134,7 +134,7 @@ class Isolation {
   /** The streaming clusters, by the process id of their meta node. */
   private readonly clusters = new Map<string, Cluster>();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand, at: number): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion, at: number): void {
     if ('stream' in event) {
       const meta = metaOf(event.stream);
       if (event.kind === 'stream.configured' && !this.clusters.has(meta))
@@ -149,7 +149,7 @@ class Isolation {
   }
 }
 
-export const streamIsolation = streamCheck(KINDS, Isolation, {
+export const streamIsolation = defineStreamCheck(KINDS, Isolation, {
   id: 'stream-isolation',
   title: 'A failure stays in its scope',
   words:

@@ -1,13 +1,13 @@
-import { CATALOGUE, Catalogue } from './catalogue.ts';
-import { PARTIAL, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
+import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
-const KINDS = [...CATALOGUE, 'stream.truncated'] as const;
+const KINDS = [...VIEW_EVENT_KINDS, 'stream.truncated'] as const;
 
 class LogKept {
-  private readonly views = new Catalogue();
+  private readonly views = new ViewCatalogue();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
     if (event.kind !== 'stream.truncated') return this.views.observe(event);
     const { stream, view, epoch } = event;
     for (const reader of this.views.all(stream)) {
@@ -21,11 +21,11 @@ class LogKept {
   }
 }
 
-export const streamLogKept = streamCheck(KINDS, LogKept, {
+export const streamLogKept = defineStreamCheck(KINDS, LogKept, {
   id: 'stream-log-kept',
   title: 'A view’s log is kept while it is needed',
   words:
     'A view’s log keeps each epoch until every view in the same database that reads it has committed that epoch.',
-  source: PARTIAL,
+  source: PARTIAL_CHECKPOINT_REF,
   noticeable: false,
 });

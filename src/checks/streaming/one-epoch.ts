@@ -1,17 +1,17 @@
 import type { EventOf } from '../../model/trace.ts';
-import { keyOf } from './catalogue.ts';
-import { CHECKPOINTS, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { viewKeyOf } from './catalogue.ts';
+import { CHECKPOINT_DESIGN_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 const KINDS = ['stream.opening', 'stream.opened'] as const;
 
 class OneEpoch {
   private readonly openings = new Map<string, EventOf<'stream.opening'>>();
 
-  observe(event: EventIn<typeof KINDS>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
     const { stream, view } = event;
-    const asked = this.openings.get(keyOf(stream, view));
-    if (event.kind === 'stream.opening') this.openings.set(keyOf(stream, view), event);
+    const asked = this.openings.get(viewKeyOf(stream, view));
+    if (event.kind === 'stream.opening') this.openings.set(viewKeyOf(stream, view), event);
     else if (asked?.actor === event.actor)
       for (const [i, found] of event.epochs.entries())
         demand(found === asked.epoch, [
@@ -25,11 +25,11 @@ class OneEpoch {
   }
 }
 
-export const streamOneEpoch = streamCheck(KINDS, OneEpoch, {
+export const streamOneEpoch = defineStreamCheck(KINDS, OneEpoch, {
   id: 'stream-one-epoch',
   title: 'A view restores all its state from one epoch',
   words:
     'An actor restores all its state tables, and its position in the changefeed, from the committed epoch of its view.',
-  source: CHECKPOINTS,
+  source: CHECKPOINT_DESIGN_REF,
   noticeable: false,
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseSelect } from '../../model/streaming/sql.ts';
-import { evaluate } from './oracle.ts';
+import { evaluateQuery } from './oracle.ts';
 
 // Listing the 400 million pairs of this join would exhaust the heap.
 test('an aggregate over a join is evaluated without listing its pairs', () => {
@@ -9,5 +9,7 @@ test('an aggregate over a join is evaluated without listing its pairs', () => {
     'SELECT x.balance, count(*), sum(y.balance) FROM a x JOIN a y ON x.balance = y.balance GROUP BY x.balance',
     'bank',
   );
-  expect(select.ok && evaluate(select.value, [table, table]).rows).toEqual([[5, 400_000_000, 2_000_000_000]]);
+  expect(select.ok && evaluateQuery(select.value, [table, table]).rows).toEqual([
+    [5, 400_000_000, 2_000_000_000],
+  ]);
 });

@@ -1,14 +1,14 @@
 import { hash32 } from '../../base/hash.ts';
 import { ACCOUNTS_ONLY, tableAt } from '../../model/catalogue.ts';
-import { sourceNamed } from '../../model/streaming/plan.ts';
-import type { Position, Row } from '../../model/streaming/spec.ts';
+import { upstreamTableNamed } from '../../model/streaming/plan.ts';
+import type { FeedPosition, Row } from '../../model/streaming/spec.ts';
 import type { Comparison, Select } from '../../model/streaming/sql.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
-import { ACCOUNTS, FIRST_COLUMNS } from '../../model/table-row.ts';
+import { ACCOUNTS, INITIAL_COLUMNS } from '../../model/table-row.ts';
 import type { Cell, Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Proposal } from '../basis/effective-writes.ts';
-import type { Tree } from './catalogue.ts';
+import type { WriteProposal } from '../basis/effective-writes.ts';
+import type { ViewTree } from './catalogue.ts';
 
 export interface Relation {
   readonly columns: readonly string[];
@@ -23,23 +23,23 @@ interface Version {
 }
 
 /** Every version of every upstream row. All are kept because a streaming table that is created late reads the changefeed from its beginning. */
-export class Upstream {
+export class UpstreamRowHistory {
   catalogue = ACCOUNTS_ONLY;
   private readonly newest = new Map<string, Version>();
 
   /** Records an upstream commit. Locks ensure that the commits of a key arrive in timestamp order. */
-  write({ kind, cluster, key, value, ts }: Proposal): void {
+  write({ kind, cluster, key, value, ts }: WriteProposal): void {
     const before = this.newest.get(key);
     if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (before?.ts ?? 0)) return;
     this.newest.set(key, { ts, value, before });
   }
 
   /** Returns the rows that a view must hold at a position in the changefeed. */
-  viewAt({ select, inputs }: Tree, position: Position[number] | undefined): Relation {
+  viewAt({ select, inputs }: ViewTree, position: FeedPosition[number] | undefined): Relation {
     const read = typeof position === 'object' && position !== null ? position : [];
     if (inputs.length === 0)
-      return this.tableAt(sourceNamed(select.from[0]?.view ?? '') ?? '', Number(read[0] ?? 0));
-    const result = evaluate(
+      return this.tableAt(upstreamTableNamed(select.from[0]?.view ?? '') ?? '', Number(read[0] ?? 0));
+    const result = evaluateQuery(
       select,
       inputs.map((input, i) => this.viewAt(input, read[i])),
     );
@@ -75,7 +75,7 @@ export class Upstream {
 function cellOf({ columns }: Table, name: string, value: string): string | null {
   const column = columns.find((each) => each.name === name);
   if (column === undefined) return null;
-  const label = FIRST_COLUMNS.some(({ id }) => id === column.id) ? name : `c${column.id}`;
+  const label = INITIAL_COLUMNS.some(({ id }) => id === column.id) ? name : `c${column.id}`;
   const pair = value.split(/ (?=note=|c\d+=)/).find((each) => each.startsWith(`${label}=`));
   return pair?.slice(label.length + 1) ?? column.default?.toString() ?? null;
 }
@@ -94,7 +94,10 @@ const TESTS: Readonly<Record<Comparison, (a: number | string, b: number | string
 type Product = readonly [left: readonly Row[], right: readonly Row[]];
 
 /** Evaluates a query over whole relations, finding columns by name. A join can have millions of pairs, so aggregates never list them. */
-export function evaluate({ items, from, on, where, groupBy }: Select, inputs: readonly Relation[]): Relation {
+export function evaluateQuery(
+  { items, from, on, where, groupBy }: Select,
+  inputs: readonly Relation[],
+): Relation {
   /** Finds a column by name: returns which input has it, and a function that reads it from a row. */
   const find = (name: string) => {
     const places = inputs.map(({ columns }, i) =>
@@ -169,6 +172,6 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   else list.push(item);
 }
 
-export function digestOf(rows: readonly Row[]): number {
+export function digestOfRows(rows: readonly Row[]): number {
   return rows.reduce((sum, row) => (sum + hash32(JSON.stringify(row))) >>> 0, 0);
 }

@@ -1,24 +1,24 @@
 import { copyOf } from '../../base/copy.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { EffectiveWrites } from '../basis/effective-writes.ts';
-import type { Upstream } from './oracle.ts';
+import type { UpstreamRowHistory } from './oracle.ts';
 
-export const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
-export const PARTIAL = 'risingwave#14041';
+export const CHECKPOINT_DESIGN_REF = 'risingwave: docs/dev/src/design/checkpoint.md';
+export const PARTIAL_CHECKPOINT_REF = 'risingwave#14041';
 
 /** Counts one evaluation of a check, and reports the violation `says` if `holds` is false. */
-export type Demand = (holds: boolean, says: ViolationStatement) => void;
-export type EventIn<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
+export type CheckAssertion = (holds: boolean, says: ViolationStatement) => void;
+export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
 
 /** The state and logic of a streaming check. It must be data that `copyOf` can copy. */
 interface Fold<K extends TraceKind> {
   /** The upstream history, if the check needs it. It is given every write that takes effect. */
-  readonly upstream?: Upstream;
-  observe(event: EventOf<K>, demand: Demand, at: number): void;
+  readonly upstream?: UpstreamRowHistory;
+  observe(event: EventOf<K>, demand: CheckAssertion, at: number): void;
 }
 
 class StreamCheck<K extends TraceKind> extends CheckBase {
@@ -33,28 +33,28 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
     );
   }
 
-  observe(record: TraceRecord, report: Report): void {
+  observe(record: TraceRecord, report: ReportViolation): void {
     const { upstream } = this.fold;
     if (this.writes !== null && upstream !== undefined) {
       this.writes.observe(record, (write) => upstream.write(write));
       upstream.catalogue = this.writes.catalogue;
     }
     if (!this.info.kinds.includes(record.event.kind)) return;
-    const demand: Demand = (holds, says) => {
+    const demand: CheckAssertion = (holds, says) => {
       this.evaluations++;
       if (!holds) report(this.violation(record, 0, 0, says));
     };
     this.fold.observe(record.event as EventOf<K>, demand, record.at);
   }
 
-  clone(basis: Basis): StreamCheck<K> {
+  clone(basis: SharedCheckState): StreamCheck<K> {
     const copy = new StreamCheck(this.info, copyOf(this.fold), this.writes === null ? null : basis.writes);
     copy.evaluations = this.evaluations;
     return copy;
   }
 }
 
-export function streamCheck<K extends TraceKind>(
+export function defineStreamCheck<K extends TraceKind>(
   kinds: readonly K[],
   State: new () => Fold<NoInfer<K>>,
   about: Omit<CheckInfo, 'kinds'>,

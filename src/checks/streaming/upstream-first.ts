@@ -1,12 +1,12 @@
-import { CATALOGUE, Catalogue } from './catalogue.ts';
-import { PARTIAL, streamCheck } from './stream-check.ts';
-import type { Demand, EventIn } from './stream-check.ts';
+import { VIEW_EVENT_KINDS, ViewCatalogue } from './catalogue.ts';
+import { PARTIAL_CHECKPOINT_REF, defineStreamCheck } from './stream-check.ts';
+import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 
 class UpstreamFirst {
-  private readonly views = new Catalogue();
+  private readonly views = new ViewCatalogue();
 
   /** Relies on the trace listing upstream views first within one commit. */
-  observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
+  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, demand: CheckAssertion): void {
     this.views.observe(event);
     const view = this.views.get(event.stream, event.view);
     if (event.kind !== 'stream.committed' || view === undefined) return;
@@ -22,10 +22,10 @@ class UpstreamFirst {
   }
 }
 
-export const streamUpstreamFirst = streamCheck(CATALOGUE, UpstreamFirst, {
+export const streamUpstreamFirst = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
   id: 'stream-upstream-first',
   title: 'Upstream views commit first',
   words: 'A view never commits a higher epoch than any view in the same database that it reads from.',
-  source: PARTIAL,
+  source: PARTIAL_CHECKPOINT_REF,
   noticeable: false,
 });

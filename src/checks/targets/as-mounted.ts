@@ -3,7 +3,7 @@ import { tableAt } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { TableNamed } from './read-changes.ts';
+import type { TableLookup } from './read-changes.ts';
 
 /** The ids of the initial columns, which the trace calls by name. */
 const FIRST_IDS: Readonly<Record<string, number>> = { balance: 2, amount: 2, note: 3 };
@@ -12,7 +12,7 @@ const FIRST_IDS: Readonly<Record<string, number>> = { balance: 2, amount: 2, not
  * Converts a traced row (`amount=5 note=x c4=7`) to what a consumer must get in a change committed at `ts`: the columns that its table had
  * then.
  */
-export function asMounted(
+export function rowWithSchemaAt(
   catalogue: Catalogue,
   key: string,
   value: string | null,
@@ -35,10 +35,10 @@ export function asMounted(
  * Returns a lookup of tables by name, among those that the changes of one write belong to. A global lookup would not do, because names
  * change and are reused.
  */
-export function tablesOfChanges(
+export function tableLookupFor(
   catalogue: Catalogue,
   { keys, tss }: { readonly keys: readonly string[]; readonly tss: readonly Ts[] },
-): TableNamed {
+): TableLookup {
   const tables = keys.map((key, i) => tableAt(catalogue, tableOfKey(key), (tss[i] ?? 0) - 1));
   return (name) =>
     must(

@@ -1,13 +1,13 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
+import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { scopeHolds } from '../basis/changefeed-scopes.ts';
+import { scopeCovers } from '../basis/changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
-import type { Choices } from '../basis/choices.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { Forfeits } from '../basis/choices.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
 export interface WatchedChangefeed {
@@ -44,24 +44,31 @@ export interface WatchedChangefeed {
   isComplete: boolean;
 }
 
-export function carries(
+export function mustReplicate(
   { id, scopes, tablesOnly }: WatchedChangefeed,
   key: string,
   ts: number,
-  owed: OwedTables,
+  owed: ReplicatedTables,
 ): boolean {
   const scope = scopes.get(id);
   return (
-    scope !== null && ts > scope.startTs && (!tablesOnly || isRowKey(key)) && scopeHolds(scope, key, ts, owed)
+    scope !== null &&
+    ts > scope.startTs &&
+    (!tablesOnly || isRowKey(key)) &&
+    scopeCovers(scope, key, ts, owed)
   );
 }
 
 /** Returns a changefeed's caveats: what its target lacks by the user's choice, and what is not judged if the run ends now. */
-export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices: Choices): readonly Caveat[] {
+export function caveatsOf(
+  changefeed: WatchedChangefeed,
+  check: string,
+  choices: Forfeits,
+): readonly Caveat[] {
   const all: Caveat[] = [];
   const { id, ahead, dropped, neverCopied, shared } = changefeed;
   const { size } = neverCopied;
-  changefeed.neverCopiedNamed ??= keysNamed(neverCopied);
+  changefeed.neverCopiedNamed ??= firstKeysSorted(neverCopied);
   const keys = changefeed.neverCopiedNamed;
   const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
   const damage = { kind: 'damage', check, cause } as const;
@@ -69,7 +76,7 @@ export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices:
     all.push({
       ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
       cause: choices.newest('skip', id)?.cause ?? cause,
-      says: ['damage.never-copied', id, size, someKeys(keys, size)],
+      says: ['damage.never-copied', id, size, formatFirstKeys(keys, size)],
     });
   if (dropped > 0)
     all.push({
@@ -82,18 +89,18 @@ export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices:
       ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
       says: ['damage.findings', check, shared.count, shared.first],
     });
-  if (ahead > 0) all.push({ ...unfinished(changefeed, check), unfinishedBy: id });
+  if (ahead > 0) all.push({ ...unfinishedCaveat(changefeed, check), unfinishedBy: id });
   return all;
 }
 
-function newestRawWrite(choices: Choices): Cause | null {
+function newestRawWrite(choices: Forfeits): CausingCommand | null {
   const writes = (['put', 'delete', 'cas', 'batchPut', 'batchDelete'] as const).flatMap(
     (action) => choices.command(action) ?? [],
   );
   return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
 }
 
-export function unfinished({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
+export function unfinishedCaveat({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
   return {
     ...{ id: `${check}/unfinished/${id}/${place}`, kind: 'not-judged', check, cause: null },
     ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },

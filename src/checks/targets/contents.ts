@@ -5,19 +5,19 @@ import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Culprit, Mistake } from '../../model/words/violations/targets.ts';
-import type { Basis } from '../basis/basis.ts';
-import { ChangefeedScopes, scopeHolds } from '../basis/changefeed-scopes.ts';
+import type { WrongKeyCause, TargetRowMistake } from '../../model/words/violations/targets.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import { ChangefeedScopes, scopeCovers } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
-import type { Arrival, CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { TargetBacklog, CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { tablesOfChanges } from './as-mounted.ts';
-import { carries, caveatsOf, unfinished } from './changefeed.ts';
+import { tableLookupFor } from './as-mounted.ts';
+import { mustReplicate, caveatsOf, unfinishedCaveat } from './changefeed.ts';
 import type { WatchedChangefeed } from './changefeed.ts';
-import { digestOf, History } from './history.ts';
-import { Holdings } from './holdings.ts';
+import { digestOfValue, VersionHistory } from './history.ts';
+import { TargetState } from './holdings.ts';
 import type { LastWrite } from './holdings.ts';
 import { readFile, readMessage } from './read-changes.ts';
 import type { Change } from './read-changes.ts';
@@ -55,7 +55,7 @@ const DATA_FILE = /^(.*)(?:\/[^/]+){4}\/CDC\d+\.\w+$/;
 /** What a server will hold after a crash, while its disk acknowledges writes that it has not stored. */
 interface Durable {
   readonly fault: string;
-  readonly places: ReadonlyMap<string, Holdings>;
+  readonly places: ReadonlyMap<string, TargetState>;
 }
 
 /** A key that the target does not hold as upstream wrote it, and the last write to it in the target. */
@@ -66,27 +66,27 @@ interface Wrong {
 
 type LastRow = LastWrite & { readonly value: string | null };
 
-type Say = (says: ViolationStatement, cause?: Cause | null) => void;
+type Say = (says: ViolationStatement, cause?: CausingCommand | null) => void;
 
 class TargetContents extends CheckBase {
-  private history: History;
+  private history: VersionHistory;
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
-  private places = new Map<string, Holdings>();
+  private places = new Map<string, TargetState>();
   private lyingDisks = new Map<ProcessId, Durable>();
   /** By target, the caveat for what a removed changefeed left unfinished. Dropped when another changefeed writes there. */
   private abandoned = new Map<string, Caveat>();
   private drained = false;
 
-  constructor(private readonly basis: Basis) {
+  constructor(private readonly basis: SharedCheckState) {
     super(INFO, basis.writes);
-    this.history = new History(basis.keys, basis.writes);
+    this.history = new VersionHistory(basis.keys, basis.writes);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.basis.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream' || !this.history.add(write)) return;
       for (const changefeed of this.changefeeds.values())
-        if (carries(changefeed, write.key, write.ts, this.basis.owed)) changefeed.ahead++;
+        if (mustReplicate(changefeed, write.key, write.ts, this.basis.owed)) changefeed.ahead++;
     });
     const { event } = record;
     const say: Say = (says, cause = null) => report({ ...this.violation(record, 0, 0, says), cause });
@@ -110,7 +110,8 @@ class TargetContents extends CheckBase {
       case 'changefeed.state-changed':
         if (changefeed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
         if (event.state === 'finished') this.judge(changefeed, true, say);
-        else if (changefeed.ahead > 0) this.abandoned.set(changefeed.place, unfinished(changefeed, this.id));
+        else if (changefeed.ahead > 0)
+          this.abandoned.set(changefeed.place, unfinishedCaveat(changefeed, this.id));
         this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
@@ -134,7 +135,7 @@ class TargetContents extends CheckBase {
     }
   }
 
-  onComplete(id: ChangefeedId, record: TraceRecord, report: Report): void {
+  onComplete(id: ChangefeedId, record: TraceRecord, report: ReportViolation): void {
     const changefeed = this.changefeeds.get(id);
     if (changefeed === undefined) return;
     changefeed.isComplete = true;
@@ -143,7 +144,7 @@ class TargetContents extends CheckBase {
     );
   }
 
-  arrivals(): readonly Arrival[] {
+  arrivals(): readonly TargetBacklog[] {
     return [...this.changefeeds.values()].map(({ id, wrong }) => ({ changefeed: id, wrong: wrong.size }));
   }
 
@@ -154,7 +155,7 @@ class TargetContents extends CheckBase {
     return [...this.abandoned.values(), ...ofChangefeeds];
   }
 
-  clone(basis: Basis): TargetContents {
+  clone(basis: SharedCheckState): TargetContents {
     const copy = new TargetContents(basis);
     copy.evaluations = this.evaluations;
     copy.history = this.history.clone(basis.writes);
@@ -193,7 +194,7 @@ class TargetContents extends CheckBase {
     say: Say,
   ): void {
     const { changefeed, process } = event;
-    const named = tablesOfChanges(this.basis.writes.catalogue, event);
+    const named = tableLookupFor(this.basis.writes.catalogue, event);
     const readable = <T>(read: () => readonly T[]): readonly T[] => {
       try {
         return read();
@@ -202,7 +203,7 @@ class TargetContents extends CheckBase {
         return [];
       }
     };
-    const versionsOf = (holdings: Holdings, read: () => readonly Change[]) =>
+    const versionsOf = (holdings: TargetState, read: () => readonly Change[]) =>
       readable(read).map((change) =>
         this.take(change, this.changefeeds.get(changefeed), holdings, (mistake) =>
           say(['target-contents.untrue', changefeed, change.type, change.key, process, mistake]),
@@ -217,7 +218,7 @@ class TargetContents extends CheckBase {
       const { rows } = this.holdingsAt(place);
       const holders = this.changefeeds.get(changefeed)?.holders;
       const late = holders !== undefined && ![...holders.values()].includes(event.from);
-      const culprit: Culprit = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
+      const culprit: WrongKeyCause = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
       for (const { key, value, ifPresent } of readable(() =>
         event.texts.flatMap((text) => readStatement(text, named)),
       )) {
@@ -232,7 +233,7 @@ class TargetContents extends CheckBase {
       if (body === undefined || root === undefined) return;
       const place = `${process} ${root}`;
       const holdings = this.holdingsAt(place);
-      const culprit: Culprit = ['culprit.overwritten', from, path, at];
+      const culprit: WrongKeyCause = ['culprit.overwritten', from, path, at];
       for (const version of holdings.files.get(path) ?? []) {
         holdings.copies.set(version, holdings.copies.get(version) - 1);
         holdings.overwritten.set(version, { changefeed, culprit });
@@ -265,12 +266,12 @@ class TargetContents extends CheckBase {
   private take(
     change: Change,
     by: WatchedChangefeed | undefined,
-    { copies, lastRead }: Holdings,
-    wrong: (mistake: Mistake) => void,
+    { copies, lastRead }: TargetState,
+    wrong: (mistake: TargetRowMistake) => void,
   ): number {
     const { history } = this;
     const key = this.basis.keys.idOf(change.key);
-    const isOwed = (ts: Ts) => by === undefined || carries(by, change.key, ts, this.basis.owed);
+    const isOwed = (ts: Ts) => by === undefined || mustReplicate(by, change.key, ts, this.basis.owed);
     const version = history.find(change, lastRead.get(key), isOwed);
     this.evaluations++;
     if (version === 0) {
@@ -281,7 +282,7 @@ class TargetContents extends CheckBase {
     copies.set(version, copies.get(version) + 1);
     const type = history.typeOf(version);
     if (type !== change.type) wrong(['mistake.type', type]);
-    else if (change.old !== undefined && digestOf(change.old) !== history.digestBefore(version))
+    else if (change.old !== undefined && digestOfValue(change.old) !== history.digestBefore(version))
       wrong(['mistake.old-value']);
     return version;
   }
@@ -309,7 +310,7 @@ class TargetContents extends CheckBase {
   }
 
   /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
-  private causeOf({ id }: WatchedChangefeed, last: LastWrite | undefined): Cause | null {
+  private causeOf({ id }: WatchedChangefeed, last: LastWrite | undefined): CausingCommand | null {
     const { choices } = this.basis;
     if (last === undefined) return null;
     if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
@@ -334,15 +335,15 @@ class TargetContents extends CheckBase {
         continue;
       }
       if (ts > checkpoint) {
-        if (carries(changefeed, key, ts, this.basis.owed)) changefeed.ahead++;
+        if (mustReplicate(changefeed, key, ts, this.basis.owed)) changefeed.ahead++;
         continue;
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
       if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
-      if (!carries(changefeed, key, ts, this.basis.owed)) {
-        if (ts > scope.startTs && scopeHolds(scope, key, ts, this.basis.owed)) changefeed.dropped++;
+      if (!mustReplicate(changefeed, key, ts, this.basis.owed)) {
+        if (ts > scope.startTs && scopeCovers(scope, key, ts, this.basis.owed)) changefeed.dropped++;
         continue;
       }
       // A database keeps only a key's newest version, and a scan of raw keys sends only the newest, so older ones are not required.
@@ -367,7 +368,7 @@ class TargetContents extends CheckBase {
     const keyId = history.get(version, 'key');
     const key = this.basis.keys.keyOf(keyId);
     const row = this.holdingsAt(changefeed.place).rows.get(keyId);
-    if (digestOf(row?.value ?? null) === history.digest(version)) {
+    if (digestOfValue(row?.value ?? null) === history.digest(version)) {
       if (changefeed.neverCopied.delete(key)) changefeed.neverCopiedNamed = null;
       return false;
     }
@@ -396,7 +397,7 @@ class TargetContents extends CheckBase {
     if (culprit[0] === 'culprit.none' || this.drained || changefeed.isComplete) return false;
     const key = history.get(version, 'key');
     if (version === history.newest(key))
-      mark(changefeed.wrong, key, digestOf(value) !== history.digest(version));
+      mark(changefeed.wrong, key, digestOfValue(value) !== history.digest(version));
     return true;
   }
 
@@ -414,7 +415,7 @@ class TargetContents extends CheckBase {
       const ts = history.get(history.newest(keyId), 'ts');
       if (
         ts > changefeed.checkpoint ||
-        !carries(changefeed, key, ts, this.basis.owed) ||
+        !mustReplicate(changefeed, key, ts, this.basis.owed) ||
         this.basis.writes.isLate(key, changefeed.checkpoint)
       )
         continue;
@@ -445,14 +446,14 @@ class TargetContents extends CheckBase {
       if (durable === undefined) return;
       for (const place of this.places.keys())
         if (place.startsWith(`${event.process} `))
-          this.places.set(place, durable.get(place)?.clone() ?? new Holdings());
+          this.places.set(place, durable.get(place)?.clone() ?? new TargetState());
       for (const changefeed of this.changefeeds.values())
         if (changefeed.server === event.process) Object.assign(changefeed, { seen: 0, dropped: 0 });
     }
   }
 
-  private holdingsAt(place: string): Holdings {
-    const holdings = this.places.get(place) ?? new Holdings();
+  private holdingsAt(place: string): TargetState {
+    const holdings = this.places.get(place) ?? new TargetState();
     this.places.set(place, holdings);
     return holdings;
   }
@@ -477,7 +478,7 @@ function topicOrRoot(sink: SinkSpec): string {
   return 'root' in sink ? sink.root : '';
 }
 
-function cloned(places: ReadonlyMap<string, Holdings>): Map<string, Holdings> {
+function cloned(places: ReadonlyMap<string, TargetState>): Map<string, TargetState> {
   return new Map([...places].map(([place, holdings]) => [place, holdings.clone()]));
 }
 

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import type { Proposal } from '../basis/effective-writes.ts';
+import type { WriteProposal } from '../basis/effective-writes.ts';
 import { KeyTable } from '../basis/key-table.ts';
-import { History } from './history.ts';
+import { VersionHistory } from './history.ts';
 
 const key = 't1_r0';
 
-function historyOf(values: readonly (string | null)[]): History {
-  const history = new History(new KeyTable());
+function historyOf(values: readonly (string | null)[]): VersionHistory {
+  const history = new VersionHistory(new KeyTable());
   const where = { store: 1, cluster: 'upstream', region: 1, term: 1, version: 1, request: 1, key } as const;
   for (const [i, value] of values.entries()) {
     const [startTs, ts] = [(2 * i + 1) as Ts, (2 * i + 2) as Ts];
-    const write: Proposal = {
+    const write: WriteProposal = {
       kind: 'txn.commit-proposed',
       ...where,
       index: i,

@@ -3,11 +3,11 @@ import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
-import { shortened } from '../../model/value.ts';
+import { abbreviatePadding } from '../../model/value.ts';
 import { ListChunks, NumberChunks } from '../basis/chunks.ts';
-import type { Proposal } from '../basis/effective-writes.ts';
+import type { WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import { asMounted } from './as-mounted.ts';
+import { rowWithSchemaAt } from './as-mounted.ts';
 import type { Change, ChangeType } from './read-changes.ts';
 
 /** The offsets of the numbers kept for each version. `before` and `after` are the previous and next version of the same key, 0 for none. */
@@ -15,12 +15,12 @@ const FIELDS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
 const FIELD_COUNT = 5;
 
 /** Returns a hash of a value and its expiry; 0 for null. */
-export function digestOf(value: string | null, expireS = 0): number {
+export function digestOfValue(value: string | null, expireS = 0): number {
   return value === null ? 0 : hash32(value, expireS) + 1;
 }
 
 /** Every version that took effect upstream, numbered from 1 in that order. Values are kept as digests. */
-export class History {
+export class VersionHistory {
   count = 0;
   private fields = new NumberChunks();
   private newestOfKey = new NumberChunks();
@@ -42,7 +42,9 @@ export class History {
   digest(version: number, ts = this.get(version, 'ts')): number {
     const value = this.values.get(version) ?? null;
     if (value === null) return this.get(version, 'digest');
-    return digestOf(asMounted(this.schemas.catalogue, this.keys.keyOf(this.get(version, 'key')), value, ts));
+    return digestOfValue(
+      rowWithSchemaAt(this.schemas.catalogue, this.keys.keyOf(this.get(version, 'key')), value, ts),
+    );
   }
 
   get(version: number, field: keyof typeof FIELDS): number {
@@ -58,7 +60,7 @@ export class History {
     const { catalogue } = this.schemas;
     return catalogue === ACCOUNTS_ONLY
       ? value
-      : asMounted(catalogue, this.keys.keyOf(key), value, this.get(this.newest(key), 'ts'));
+      : rowWithSchemaAt(catalogue, this.keys.keyOf(key), value, this.get(this.newest(key), 'ts'));
   }
 
   /** The version of a key that a reader sees at `ts`. */
@@ -69,12 +71,14 @@ export class History {
   }
 
   /** Adds a write as a new version. Returns false if it only repeats the key's newest version. */
-  add(write: Proposal): boolean {
+  add(write: WriteProposal): boolean {
     const { ts, value } = write;
     const key = this.keys.idOf(write.key);
     const before = this.newest(key);
     const digest =
-      write.kind === 'raw.proposed' ? digestOf(value && shortened(value), write.expireS) : digestOf(value);
+      write.kind === 'raw.proposed'
+        ? digestOfValue(value && abbreviatePadding(value), write.expireS)
+        : digestOfValue(value);
     if (ts === this.get(before, 'ts') && digest === this.get(before, 'digest')) return false;
     const version = ++this.count;
     for (const [i, field] of [key, ts, digest, before].entries())
@@ -95,16 +99,16 @@ export class History {
     const { key, value, ts, expireS, old } = change;
     // In a format without commit ts, the deletes of a key differ only in the row that they remove.
     const removes = ts === undefined && value === null && old !== undefined;
-    const digest = digestOf(value, expireS);
+    const digest = digestOfValue(value, expireS);
     const fits = (version: number) =>
       (ts === undefined || ts === this.get(version, 'ts')) &&
       this.digest(version) === digest &&
-      (!removes || this.digestBefore(version) === digestOf(old));
+      (!removes || this.digestBefore(version) === digestOfValue(old));
     // A row that was rewritten unchanged has two versions with the same value, so compare the type and the old value too.
     const agrees = (version: number) =>
       fits(version) &&
       this.typeOf(version) === change.type &&
-      (old === undefined || this.digestBefore(version) === digestOf(old));
+      (old === undefined || this.digestBefore(version) === digestOfValue(old));
     const isDue = (version: number) => agrees(version) && isOwed(this.get(version, 'ts') as Ts);
     return this.search(key, last, isDue) || this.search(key, last, fits);
   }
@@ -135,8 +139,8 @@ export class History {
     return this.digestBefore(version) === 0 ? 'INSERT' : 'UPDATE';
   }
 
-  clone(schemas = this.schemas): History {
-    const copy = new History(this.keys, schemas);
+  clone(schemas = this.schemas): VersionHistory {
+    const copy = new VersionHistory(this.keys, schemas);
     copy.values = this.values.clone();
     copy.count = this.count;
     copy.fields = this.fields.clone();

@@ -1,15 +1,15 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import type { Culprit } from '../../model/words/violations/targets.ts';
+import type { WrongKeyCause } from '../../model/words/violations/targets.ts';
 import { ListChunks, NumberChunks } from '../basis/chunks.ts';
 
 /** The last write to something that is now missing or wrong in a target: its changefeed, and why it is suspect. */
 export interface LastWrite {
   readonly changefeed: ChangefeedId;
-  readonly culprit: Culprit;
+  readonly culprit: WrongKeyCause;
 }
 
 /** What one topic, one prefix of a bucket or one database holds, whichever changefeed wrote it. Versions are numbered as in `history.ts`. */
-export class Holdings {
+export class TargetState {
   /** By version, how many messages or file lines contain that version. */
   copies = new NumberChunks();
   /** By key, the version that was last decoded from the target. */
@@ -21,8 +21,8 @@ export class Holdings {
   /** By key, the row in a database; its value is null after a delete. */
   rows = new ListChunks<LastWrite & { readonly value: string | null }>();
 
-  clone(): Holdings {
-    const copy = new Holdings();
+  clone(): TargetState {
+    const copy = new TargetState();
     copy.copies = this.copies.clone();
     copy.lastRead = this.lastRead.clone();
     copy.files = new Map(this.files);

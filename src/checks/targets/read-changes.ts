@@ -3,7 +3,7 @@ import { recordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
-import { shortened } from '../../model/value.ts';
+import { abbreviatePadding } from '../../model/value.ts';
 import { tsOfWire, wireMs } from '../../model/wire-time.ts';
 
 /**
@@ -30,38 +30,39 @@ export interface Change {
 export type Cells = Readonly<Record<string, string | number | null | undefined>>;
 
 /** Returns the table that had a name such as `bank.accounts` when the changes were made. Throws for any other name. */
-export type TableNamed = (name: string) => Table;
+export type TableLookup = (name: string) => Table;
 
-export const accountsOnly: TableNamed = (name) => must(name === ACCOUNTS.name ? ACCOUNTS : null, 'table');
+export const lookUpAccountsTable: TableLookup = (name) =>
+  must(name === ACCOUNTS.name ? ACCOUNTS : null, 'table');
 
 /**
  * Converts a row's cells to the key and value that the trace uses. A cell that the table has no column for comes last, and makes the row
  * differ from upstream's.
  */
-export function tracedRow(table: Table, cells: Cells): { readonly key: string; readonly value: string } {
+export function toTraceRow(table: Table, cells: Cells): { readonly key: string; readonly value: string } {
   const names = new Set([...table.columns.map(({ name }) => name), ...Object.keys(cells)]);
   names.delete('id');
   const columns = [...names].flatMap((column) => {
     const cell = cells[column] ?? null;
-    return cell === null ? [] : [`${column}=${shortened(String(cell))}`];
+    return cell === null ? [] : [`${column}=${abbreviatePadding(String(cell))}`];
   });
   return { key: recordKey(table.id, Number(cells['id'])), value: columns.join(' ') };
 }
 
 /** Decodes the changes in a queue message: as Open Protocol if the message has a key, and otherwise as Canal-JSON. */
-export function readMessage(key: string, value: string, named = accountsOnly): readonly Change[] {
+export function readMessage(key: string, value: string, named = lookUpAccountsTable): readonly Change[] {
   if (key === '') return readCanalJson(value, named);
   const values = framed(value);
   // The first eight bytes are the version of the protocol.
   return framed(key.slice(8)).flatMap((each, i) => readOpenEvent(each, values[i] ?? '', named));
 }
 
-export function readFile(path: string, body: string, named = accountsOnly): readonly Change[] {
+export function readFile(path: string, body: string, named = lookUpAccountsTable): readonly Change[] {
   const lines = body.split('\r\n').filter((line) => line !== '');
   return lines.flatMap((line) => (path.endsWith('.csv') ? readCsv : readCanalJson)(line, named));
 }
 
-function readCanalJson(text: string, named: TableNamed): readonly Change[] {
+function readCanalJson(text: string, named: TableLookup): readonly Change[] {
   const { database, table, type, data, old, _tidb } = parsed(text) as {
     database: string;
     table: string;
@@ -78,7 +79,7 @@ function readCanalJson(text: string, named: TableNamed): readonly Change[] {
 }
 
 /** Decodes a CSV line: `I`, `U` or `D`, table, schema, an optional commit ts, and the columns. An update has no old row. */
-function readCsv(line: string, named: TableNamed): readonly Change[] {
+function readCsv(line: string, named: TableLookup): readonly Change[] {
   const [letter, table, schema, ...rest] = [...line.matchAll(/"([^"]*(?:""[^"]*)*)"|[^,]+/g)].map(
     ([plain, quoted]) => quoted?.replaceAll('""', '"') ?? (plain === '\\N' ? null : plain),
   );
@@ -93,7 +94,7 @@ function readCsv(line: string, named: TableNamed): readonly Change[] {
   return [rowChange(type, definition, cells, type === 'DELETE' ? cells : undefined, ts ?? undefined)];
 }
 
-function readOpenEvent(key: string, value: string, named: TableNamed): readonly Change[] {
+function readOpenEvent(key: string, value: string, named: TableLookup): readonly Change[] {
   const { t, ts, scm, tbl, k } = parsed(key) as { t: number } & Record<'ts' | 'scm' | 'tbl' | 'k', string>;
   // Event type 3 is a resolved ts, which has no changes.
   if (t === 3) return [];
@@ -103,7 +104,7 @@ function readOpenEvent(key: string, value: string, named: TableNamed): readonly 
     return [
       {
         ...{ type: op === 1 ? 'PUT' : 'DELETE', key: fromBase64(k).slice(4), ts: tsOf(ts) },
-        value: op === 1 ? shortened(fromBase64(v)) : null,
+        value: op === 1 ? abbreviatePadding(fromBase64(v)) : null,
         expireS: ex === undefined ? 0 : ex - wireMs(0) / 1_000,
       },
     ];
@@ -126,10 +127,10 @@ function rowChange(
   before: Cells | null | undefined,
   ts: string | undefined,
 ): Change {
-  const { key, value } = tracedRow(table, cells);
+  const { key, value } = toTraceRow(table, cells);
   return {
     ...{ type, key, value: type === 'DELETE' ? null : value },
-    ...(before === undefined ? {} : { old: before === null ? null : tracedRow(table, before).value }),
+    ...(before === undefined ? {} : { old: before === null ? null : toTraceRow(table, before).value }),
     ...(ts === undefined ? {} : { ts: tsOf(ts) }),
   };
 }

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { accountsOnly, tracedRow } from './read-changes.ts';
+import { lookUpAccountsTable, toTraceRow } from './read-changes.ts';
 import type { Cells } from './read-changes.ts';
 
 /** What an SQL statement does to one row. */
@@ -15,7 +15,7 @@ const STATEMENT = /^(INSERT|REPLACE|UPDATE|DELETE) (?:INTO |FROM )?`(\w+)`\.`(\w
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z: '\u001a' };
 
 /** Parses an SQL statement into the row writes that a database would make. Throws on any SQL that a sink does not generate. */
-export function readStatement(text: string, named = accountsOnly): readonly RowWrite[] {
+export function readStatement(text: string, named = lookUpAccountsTable): readonly RowWrite[] {
   // Replace string literals by `$0`, `$1`, …, so that nothing in them is parsed as SQL.
   const strings: string[] = [];
   const shape = text.replaceAll(/'([^'\\]*(?:\\.[^'\\]*)*)'/gs, (_, inner: string) => {
@@ -28,7 +28,7 @@ export function readStatement(text: string, named = accountsOnly): readonly RowW
   };
   const [, verb, schema, table, rest = ''] = must(STATEMENT.exec(shape), 'statement');
   const write = (cells: Cells): RowWrite => {
-    const { key, value } = tracedRow(named(`${schema}.${table}`), cells);
+    const { key, value } = toTraceRow(named(`${schema}.${table}`), cells);
     return { key, value: verb === 'DELETE' ? null : value, ifPresent: verb === 'UPDATE' };
   };
   if (verb === 'INSERT' || verb === 'REPLACE') {

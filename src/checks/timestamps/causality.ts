@@ -1,11 +1,11 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
-import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
+import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 
 const INFO = {
@@ -31,15 +31,15 @@ class Causality extends CheckBase {
   /** Per key: largest acknowledged timestamp. */
   private acked = new NumberChunks();
   /** The writes in flight, by request. Those with an unknown outcome stay, because they may still take effect. */
-  private begun = new InFlight<number, Begun>();
+  private begun = new InFlightMap<number, Begun>();
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.writes.observe(record, (write, applied) => this.onEffective(write, applied, report));
     const event = record.event;
     switch (event.kind) {
@@ -60,16 +60,16 @@ class Causality extends CheckBase {
     }
   }
 
-  clone(basis: Basis): Causality {
+  clone(basis: SharedCheckState): Causality {
     const copy = new Causality(basis);
     copy.evaluations = this.evaluations;
     copy.acked = this.acked.clone();
-    copy.begun = new InFlight(this.begun);
+    copy.begun = new InFlightMap(this.begun);
     return copy;
   }
 
   /** Checks a write when it takes effect, which catches too small a timestamp even if the client never gets an answer. */
-  private onEffective(write: Proposal, applied: Applied, report: Report): void {
+  private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     const begun = this.begun.get(write.request);
     // A batch has one request id and several keys. Only the first key, which the client traces under that id, is checked here.
@@ -77,7 +77,7 @@ class Causality extends CheckBase {
     this.compare(begun, write, applied, write.region, write.store, report);
   }
 
-  private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {
+  private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
     // The write was checked when it took effect; this checks the timestamp in the answer to the client.
@@ -88,11 +88,11 @@ class Causality extends CheckBase {
 
   private compare(
     begun: Begun,
-    { key, ts, request }: Pick<Proposal, 'key' | 'ts' | 'request'>,
+    { key, ts, request }: Pick<WriteProposal, 'key' | 'ts' | 'request'>,
     where: { readonly at: number; readonly n: number },
     region: number,
     store: number,
-    report: Report,
+    report: ReportViolation,
   ): void {
     if (begun.floor === 0) return;
     this.evaluations++;

@@ -2,8 +2,8 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { FloorStatement } from '../../model/words/violations/writes.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { TsFloorStatement } from '../../model/words/violations/writes.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -19,7 +19,7 @@ const INFO = {
 /** What a store's next timestamp must be above, and why. */
 interface Floor {
   readonly ts: number;
-  readonly why: FloorStatement;
+  readonly why: TsFloorStatement;
 }
 
 const NONE: Floor = { ts: -1, why: ['floor.handed-out', TS_ZERO] };
@@ -33,7 +33,7 @@ class ProviderOrder extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event, by } = record;
     switch (event.kind) {
       case 'process.started':
@@ -68,11 +68,15 @@ class ProviderOrder extends CheckBase {
     return copy;
   }
 
-  private raise(process: ProcessId, ts: number, why: FloorStatement): void {
+  private raise(process: ProcessId, ts: number, why: TsFloorStatement): void {
     if (ts > (this.floors.get(process) ?? NONE).ts) this.floors.set(process, { ts, why });
   }
 
-  private onIssued(event: EventOf<'raw.locked' | 'raw.stamped'>, record: TraceRecord, report: Report): void {
+  private onIssued(
+    event: EventOf<'raw.locked' | 'raw.stamped'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { store, ts, region } = event;
     const floor = this.floors.get(record.by) ?? NONE;
     if (floor.ts >= 0) this.evaluations++;

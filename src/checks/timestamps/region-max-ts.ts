@@ -3,8 +3,8 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { intersection, type KeyRange, rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { EffectiveWrites } from '../basis/effective-writes.ts';
@@ -40,7 +40,7 @@ class RegionMaxTs extends CheckBase {
    */
   private waiting: TraceRecord | null = null;
 
-  constructor({ keys, writes }: Basis) {
+  constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
@@ -50,7 +50,7 @@ class RegionMaxTs extends CheckBase {
     return this.waiting !== null;
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     if (this.waiting !== null && this.waiting.item !== record.item) {
       const { waiting } = this;
       this.waiting = null;
@@ -76,7 +76,7 @@ class RegionMaxTs extends CheckBase {
     }
   }
 
-  clone(basis: Basis): RegionMaxTs {
+  clone(basis: SharedCheckState): RegionMaxTs {
     const copy = new RegionMaxTs(basis);
     copy.evaluations = this.evaluations;
     copy.newest = this.newest.clone();
@@ -100,7 +100,7 @@ class RegionMaxTs extends CheckBase {
    * Compares a new leader's clock with the newest write in its Region. Scanning all keys is affordable: elections are rare, and only
    * generation `hlc` traces `ts.led`.
    */
-  private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: Report): void {
+  private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: ReportViolation): void {
     const own = this.ranges.get(at(event.region, event.store));
     const current = this.current.get(event.region) ?? null;
     const range = own === undefined || current === null ? null : intersection(own, current);

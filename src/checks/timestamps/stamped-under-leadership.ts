@@ -1,12 +1,12 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { ByPeer } from '../basis/region-rows.ts';
+import type { PeerColumn } from '../basis/region-rows.ts';
 
 const INFO = {
   id: 'stamped-under-leadership',
@@ -50,18 +50,18 @@ const ATTEMPTS_KEPT = 16;
 const NOBODY: Standing = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
-  private readonly standings: ByPeer<Standing>;
+  private readonly standings: PeerColumn<Standing>;
   /** By request: the timestamps of its attempts that have not entered a log, each with the store's role at that time. */
-  private stamps = new InFlight<number, readonly Stamp[]>();
+  private stamps = new InFlightMap<number, readonly Stamp[]>();
   /** The proposal that was checked last, so that the other keys of the same batch are skipped. */
   private judged: EventOf<'raw.proposed'> | null = null;
 
-  constructor({ rows }: Basis) {
+  constructor({ rows }: SharedCheckState) {
     super(INFO);
     this.standings = rows.byPeer(INFO.id);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raft.role-changed': {
@@ -101,15 +101,15 @@ class StampedUnderLeadership extends CheckBase {
     }
   }
 
-  clone(basis: Basis): StampedUnderLeadership {
+  clone(basis: SharedCheckState): StampedUnderLeadership {
     const copy = new StampedUnderLeadership(basis);
     copy.evaluations = this.evaluations;
-    copy.stamps = new InFlight(this.stamps);
+    copy.stamps = new InFlightMap(this.stamps);
     copy.judged = this.judged;
     return copy;
   }
 
-  private onProposed(event: EventOf<'raw.proposed'>, record: TraceRecord, report: Report): void {
+  private onProposed(event: EventOf<'raw.proposed'>, record: TraceRecord, report: ReportViolation): void {
     const { judged } = this;
     if (judged?.request === event.request && judged.store === event.store && judged.ts === event.ts) return;
     const stamps = this.stamps.get(event.request) ?? [];

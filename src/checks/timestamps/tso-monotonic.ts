@@ -2,7 +2,7 @@ import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -28,7 +28,7 @@ class TsoMonotonic extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'tso.granted') this.onGranted(event, record, report);
   }
@@ -40,7 +40,7 @@ class TsoMonotonic extends CheckBase {
     return copy;
   }
 
-  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: Report): void {
+  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {
     const first = (event.last - event.count + 1) as Ts;
     const newest = this.newest.get(event.cluster) ?? { last: TS_ZERO, pd: '' };
     this.evaluations++;

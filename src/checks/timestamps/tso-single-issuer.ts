@@ -1,6 +1,6 @@
 import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -30,7 +30,7 @@ class TsoSingleIssuer extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'pd.elected') this.elected.set(event.pd, event.revision);
     else if (event.kind === 'tso.granted') this.onGranted(event, record, report);
@@ -44,7 +44,7 @@ class TsoSingleIssuer extends CheckBase {
     return copy;
   }
 
-  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: Report): void {
+  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {
     // A single-member PD holds no election, so all its grants count as one leader's term.
     const revision = this.elected.get(event.pd) ?? 0;
     const newest = this.newest.get(event.cluster) ?? NOBODY;

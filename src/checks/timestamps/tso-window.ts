@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { physicalMs } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -29,7 +29,7 @@ class TsoWindow extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     if (event.kind === 'tso.window-saved') this.onSaved(event, record, report);
     else if (event.kind === 'tso.granted') this.onGranted(event, record, report);
@@ -46,7 +46,7 @@ class TsoWindow extends CheckBase {
    * Checks that the saved bound never decreases. A member may learn of its save after another member's later one, so saves are ordered by
    * revision, not by time.
    */
-  private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: Report): void {
+  private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
     const mine: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
     const at = bounds.findIndex((bound) => bound.revision > mine.revision);
@@ -65,7 +65,7 @@ class TsoWindow extends CheckBase {
     this.bounds.set(event.cluster, [...bounds.slice(0, place), mine, ...bounds.slice(place)].slice(-KEPT));
   }
 
-  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: Report): void {
+  private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
     let durable = 0;
     for (const bound of bounds) durable = Math.max(durable, bound.savedMs);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 import { writeAvailability } from './write-availability.ts';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import { CONFIG } from '../../systems/testing/capture-cluster.ts';
 
 class Trace extends TraceBuilder {
@@ -23,7 +23,7 @@ class Trace extends TraceBuilder {
 }
 
 const busy = (): Trace => new Trace().nothingFor(300).stampedBy(1);
-const found = (trace: Trace): readonly string[] => judge(writeAvailability, trace).words;
+const found = (trace: Trace): readonly string[] => runCheck(writeAvailability, trace).words;
 
 test('a store that runs out of timestamps as soon as PD is gone is reported', () => {
   expect(found(busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp'))).toEqual([
@@ -60,6 +60,6 @@ test('a store that is set to cache few timestamps is not judged', () => {
   const causalTs = { ...CONFIG.causalTs, batchMax: 7 };
   const refused = busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp');
   const wordsWith = (config: typeof CONFIG) =>
-    judge(writeAvailability, refused, () => Basis.of(config, false)).words;
+    runCheck(writeAvailability, refused, () => SharedCheckState.of(config, false)).words;
   expect([wordsWith(CONFIG).length, wordsWith({ ...CONFIG, causalTs }).length]).toEqual([1, 0]);
 });

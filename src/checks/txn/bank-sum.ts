@@ -3,7 +3,7 @@ import { parseRecordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -34,7 +34,7 @@ class BankSum extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     if (record.event.kind === 'txn.read') this.onRead(record.event, record, report);
   }
 
@@ -46,7 +46,7 @@ class BankSum extends CheckBase {
     return copy;
   }
 
-  private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: Report): void {
+  private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: ReportViolation): void {
     if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS.id) !== ACCOUNTS.id) return;
     // Only a read of all accounts shows the total; a transfer reads just two.
     if (event.keys.length < this.most) return;

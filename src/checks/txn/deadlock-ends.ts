@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -68,7 +68,7 @@ class DeadlockEnds extends CheckBase {
     super(INFO);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { at, event } = record;
     switch (event.kind) {
       case 'txn.begun':
@@ -133,7 +133,7 @@ class DeadlockEnds extends CheckBase {
     holderTs: Ts,
     isPessimistic: boolean,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { at } = record;
     if (this.troubles.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;

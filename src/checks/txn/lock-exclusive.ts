@@ -4,11 +4,11 @@ import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
 import { RangeMap } from '../basis/range-map.ts';
-import type { ByRegion } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-rows.ts';
 import { storeName } from '../basis/store-name.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -58,14 +58,14 @@ class LockExclusive extends CheckBase {
   private held = new Map<string, Held>();
   /** The store of the newest leader for each key. Locks and writes by a deposed leader are ignored. */
   private leaders = new RangeMap<StoreId>();
-  private readonly regions: ByRegion<Known>;
+  private readonly regions: RegionColumn<Known>;
 
-  constructor(private readonly basis: Basis) {
+  constructor(private readonly basis: SharedCheckState) {
     super(INFO, basis.txns);
     this.regions = basis.rows.byRegion(INFO.id);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.basis.txns.observe(record, (step) => {
       if (step.kind === 'txn.lock-proposed') this.advance(step, 'proposed', 'committed');
     });
@@ -111,7 +111,7 @@ class LockExclusive extends CheckBase {
     }
   }
 
-  clone(basis: Basis): LockExclusive {
+  clone(basis: SharedCheckState): LockExclusive {
     const copy = new LockExclusive(basis);
     copy.evaluations = this.evaluations;
     copy.held = new Map(this.held);
@@ -119,7 +119,7 @@ class LockExclusive extends CheckBase {
     return copy;
   }
 
-  private onLocked(event: EventOf<'txn.locked'>, record: TraceRecord, report: Report): void {
+  private onLocked(event: EventOf<'txn.locked'>, record: TraceRecord, report: ReportViolation): void {
     const { key, startTs, store, region } = event;
     if (!this.leads(event)) return;
     this.evaluations++;
@@ -133,7 +133,7 @@ class LockExclusive extends CheckBase {
     });
   }
 
-  private judge(claim: Claim, record: TraceRecord, report: Report): void {
+  private judge(claim: Claim, record: TraceRecord, report: ReportViolation): void {
     const { key, startTs, store, region } = claim;
     const lock = this.held.get(key);
     if (lock === undefined || lock.startTs === startTs || !this.leads(claim)) return;

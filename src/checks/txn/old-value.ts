@@ -1,11 +1,11 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import { briefPair } from '../basis/brief.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import { shortValuePair } from '../basis/brief.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
-import type { Applied } from '../basis/effective-writes.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { FirstApply } from '../basis/effective-writes.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
 const INFO = {
@@ -54,7 +54,7 @@ class OldValue extends CheckBase {
     super(INFO, steps);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step, applied) => {
       if (step.cluster !== 'upstream') return;
       if (!this.regions.has(step.region)) this.regions = new Set(this.regions).add(step.region);
@@ -76,7 +76,7 @@ class OldValue extends CheckBase {
     }
   }
 
-  clone({ txns }: Basis): OldValue {
+  clone({ txns }: SharedCheckState): OldValue {
     const copy = new OldValue(txns);
     copy.evaluations = this.evaluations;
     copy.keys = new Map(this.keys);
@@ -87,8 +87,8 @@ class OldValue extends CheckBase {
 
   private onCommit(
     { key, startTs, ts, value }: EventOf<'txn.commit-proposed'>,
-    applied: Applied,
-    report: Report,
+    applied: FirstApply,
+    report: ReportViolation,
   ): void {
     const known = this.keys.get(key) ?? NEW_KEY;
     this.keys.set(key, {
@@ -103,8 +103,8 @@ class OldValue extends CheckBase {
   private judge(
     sent: Sent,
     isOwn: (version: Version) => boolean,
-    where: Omit<Applied, 'store'>,
-    report: Report,
+    where: Omit<FirstApply, 'store'>,
+    report: ReportViolation,
   ): boolean {
     const { store, region, key, oldValue } = sent;
     const { versions } = this.keys.get(key) ?? NEW_KEY;
@@ -119,7 +119,7 @@ class OldValue extends CheckBase {
         store,
         key,
         own.ts,
-        ...briefPair(oldValue, before.value),
+        ...shortValuePair(oldValue, before.value),
         before.ts,
       ] as const;
       report(this.violation(where, region, store, says));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import { judge, TraceBuilder } from '../testing.ts';
+import { runCheck, TraceBuilder } from '../testing.ts';
 import { deadlockEnds } from './deadlock-ends.ts';
 import { lockExclusive } from './lock-exclusive.ts';
 import { oldValue } from './old-value.ts';
@@ -21,7 +21,7 @@ describe('lock-exclusive', () => {
       forUpdateTs: ts(startTs),
       kept: 'memory',
     });
-  const found = (trace: TraceBuilder) => judge(lockExclusive, trace).words.length;
+  const found = (trace: TraceBuilder) => runCheck(lockExclusive, trace).words.length;
 
   test('finds a second lock or a prewrite under a lock, and accepts one after its release', () => {
     expect(found(lock(lock(started(), 1, 10), 1, 20))).toBe(1);
@@ -74,7 +74,7 @@ describe('deadlock-ends', () => {
       });
       trace.wait(1_010);
     }
-    return judge(deadlockEnds, trace).words.length;
+    return runCheck(deadlockEnds, trace).words.length;
   }
 
   test('finds a cycle that outlasts two waits, and no chain or shorter cycle', () => {
@@ -93,7 +93,7 @@ describe('deadlock-ends', () => {
         reason: ['loss.connection-stalled'],
       });
     }
-    expect(judge(deadlockEnds, trace).words).toEqual([]);
+    expect(runCheck(deadlockEnds, trace).words).toEqual([]);
   });
 
   test('does not judge while a process is down', () => {
@@ -111,7 +111,7 @@ test.each([
     .add({ kind: 'cdc.sent-txn', ...sent, startTs: ts(15), what: 'prewrite' })
     .commitKey(KEY, 15, 30)
     .add({ kind: 'cdc.sent', ...sent, ts: ts(30), op: 'put' });
-  expect(judge(oldValue, trace).words).toHaveLength(2 * violations);
+  expect(runCheck(oldValue, trace).words).toHaveLength(2 * violations);
 });
 
 test.each([
@@ -130,5 +130,5 @@ test.each([
     .commitKey(KEY, 10, 20, 'v10')
     .add({ kind: 'txn.read-for-update', ...read })
     .commitKey(KEY, 15, 30);
-  expect(judge(snapshotIsolation, trace).words).toHaveLength(violations);
+  expect(runCheck(snapshotIsolation, trace).words).toHaveLength(violations);
 });

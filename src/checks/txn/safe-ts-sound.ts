@@ -4,11 +4,11 @@ import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
-import type { Applied } from '../basis/effective-writes.ts';
+import type { FirstApply } from '../basis/effective-writes.ts';
 
 const INFO = {
   id: 'safe-ts-sound',
@@ -58,7 +58,7 @@ class SafeTsSound extends CheckBase {
     super(INFO, steps);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step, applied) => {
       if (step.kind === 'txn.commit-proposed' && step.cluster === 'upstream')
         this.onCommit(step, applied, report);
@@ -87,7 +87,7 @@ class SafeTsSound extends CheckBase {
     }
   }
 
-  clone({ txns }: Basis): SafeTsSound {
+  clone({ txns }: SharedCheckState): SafeTsSound {
     const copy = new SafeTsSound(txns);
     copy.evaluations = this.evaluations;
     copy.replicas = new Map(this.replicas);
@@ -106,7 +106,7 @@ class SafeTsSound extends CheckBase {
   private onClaim(
     event: EventOf<'safe-ts.advanced' | 'safe-ts.reset'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const replica = this.replicas.get(nameOf(event));
     if (replica === undefined) return;
@@ -118,7 +118,11 @@ class SafeTsSound extends CheckBase {
     }
   }
 
-  private onCommit({ key, ts, region, version, index }: Commit, applied: Applied, report: Report): void {
+  private onCommit(
+    { key, ts, region, version, index }: Commit,
+    applied: FirstApply,
+    report: ReportViolation,
+  ): void {
     const commit = { key, ts, region, version, index };
     const encoded = encodeRawKey(key);
     this.commits.set(encoded, [...(this.commits.get(encoded) ?? []).slice(1 - COMMITS_MAX), commit]);
@@ -126,7 +130,12 @@ class SafeTsSound extends CheckBase {
       if (rangeContains(claim, encoded)) this.judge(claim, commit, applied, report);
   }
 
-  private judge(claim: Claim, commit: Commit, moment: Omit<Applied, 'store'>, report: Report): void {
+  private judge(
+    claim: Claim,
+    commit: Commit,
+    moment: Omit<FirstApply, 'store'>,
+    report: ReportViolation,
+  ): void {
     this.evaluations++;
     // A key passes from one Region to another only at a higher version, and with all that was written before.
     const hasIt =

@@ -6,9 +6,9 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { Basis } from '../basis/basis.ts';
-import { briefPair } from '../basis/brief.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import { shortValuePair } from '../basis/brief.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 
@@ -73,7 +73,7 @@ class SnapshotIsolation extends CheckBase {
     super(INFO, steps);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step, applied) => {
       if (step.kind === 'txn.commit-proposed' && !isSyncpointKey(step.key)) {
         this.onCommit(step, applied, report);
@@ -92,7 +92,7 @@ class SnapshotIsolation extends CheckBase {
     ];
   }
 
-  clone({ txns }: Basis): SnapshotIsolation {
+  clone({ txns }: SharedCheckState): SnapshotIsolation {
     const copy = new SnapshotIsolation(txns, this.stalenessUs);
     copy.skipped = this.skipped;
     copy.evaluations = this.evaluations;
@@ -103,7 +103,7 @@ class SnapshotIsolation extends CheckBase {
   private onCommit(
     step: EventOf<'txn.commit-proposed'>,
     applied: { readonly at: number; readonly n: number; readonly store: number },
-    report: Report,
+    report: ReportViolation,
   ): void {
     const { key, startTs, ts, value } = step;
     const name = `${step.cluster} ${key}`;
@@ -134,7 +134,7 @@ class SnapshotIsolation extends CheckBase {
   private onRead(
     event: EventOf<'txn.read' | 'txn.read-for-update'>,
     record: TraceRecord,
-    report: Report,
+    report: ReportViolation,
   ): void {
     const readTs = event.kind === 'txn.read' ? event.startTs : event.forUpdateTs;
     event.keys.forEach((key, i) => {
@@ -148,7 +148,7 @@ class SnapshotIsolation extends CheckBase {
         const expected = seen?.value ?? null;
         if (got !== expected) {
           const read = [event.client, key, readTs] as const;
-          const versions = [...briefPair(got, expected), seen?.ts ?? TS_ZERO] as const;
+          const versions = [...shortValuePair(got, expected), seen?.ts ?? TS_ZERO] as const;
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }

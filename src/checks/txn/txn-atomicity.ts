@@ -6,12 +6,12 @@ import { isRecordKey } from '../../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Basis } from '../basis/basis.ts';
-import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
+import type { SharedCheckState } from '../basis/basis.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { EffectiveTxns, TxnStep } from '../basis/effective-txns.ts';
-import type { Applied } from '../basis/effective-writes.ts';
-import type { OwedTables } from '../basis/owed-tables.ts';
+import type { EffectiveTxns, TxnProposal } from '../basis/effective-txns.ts';
+import type { FirstApply } from '../basis/effective-writes.ts';
+import type { ReplicatedTables } from '../basis/owed-tables.ts';
 
 const INFO = {
   id: 'txn-atomicity',
@@ -59,13 +59,13 @@ class TxnAtomicity extends CheckBase {
   /** `cuts` has the encoded keys at which a changefeed's span begins or ends inside a table. */
   constructor(
     private readonly steps: EffectiveTxns,
-    private readonly owed: OwedTables,
+    private readonly owed: ReplicatedTables,
     private cuts: readonly string[],
   ) {
     super(INFO, steps);
   }
 
-  observe(record: RecordFor<typeof INFO>, report: Report): void {
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step, applied) => this.onStep(step, applied, report));
     const { event } = record;
     if (event.kind === 'txn.committed') this.onTold(event, record, report);
@@ -76,7 +76,7 @@ class TxnAtomicity extends CheckBase {
       this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
 
-  clone({ txns, owed }: Basis): TxnAtomicity {
+  clone({ txns, owed }: SharedCheckState): TxnAtomicity {
     const copy = new TxnAtomicity(txns, owed, this.cuts);
     copy.inFlashback = this.inFlashback;
     copy.evaluations = this.evaluations;
@@ -91,7 +91,7 @@ class TxnAtomicity extends CheckBase {
     if (bounds.some((bound) => !this.cuts.includes(bound))) this.cuts = [...this.cuts, ...bounds];
   }
 
-  private onStep(step: TxnStep, applied: Applied, report: Report): void {
+  private onStep(step: TxnProposal, applied: FirstApply, report: ReportViolation): void {
     if (step.kind === 'txn.heart-beat-proposed' || step.kind === 'txn.lock-proposed') return;
     if (step.kind === 'txn.rollback-proposed' && this.inFlashback) return;
     const before = this.txnOf(step.cluster, step.startTs);
@@ -109,8 +109,8 @@ class TxnAtomicity extends CheckBase {
   private onCommit(
     before: Txn,
     step: EventOf<'txn.commit-proposed'>,
-    applied: Applied,
-    report: Report,
+    applied: FirstApply,
+    report: ReportViolation,
   ): void {
     this.evaluations++;
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
@@ -136,7 +136,7 @@ class TxnAtomicity extends CheckBase {
   }
 
   /** Reports a transaction that has both a committed key and a rolled-back key. */
-  private judge(before: Txn, step: TxnStep, applied: Applied, report: Report): void {
+  private judge(before: Txn, step: TxnProposal, applied: FirstApply, report: ReportViolation): void {
     const txn = this.txnOf(step.cluster, step.startTs);
     const done = txn.committed[0];
     const undone = txn.rolledBack[0];
@@ -149,7 +149,11 @@ class TxnAtomicity extends CheckBase {
   }
 
   /** Checks that a downstream transaction that copies one key of an upstream transaction also locks all its other keys in the same span. */
-  private judgeCarried(step: EventOf<'txn.commit-proposed'>, applied: Applied, report: Report): void {
+  private judgeCarried(
+    step: EventOf<'txn.commit-proposed'>,
+    applied: FirstApply,
+    report: ReportViolation,
+  ): void {
     const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
     const source = this.byCommit.get(`${nameOf(other, step.sourceTs)} ${step.key}`);
     const upstream = source === undefined ? undefined : this.txns.get(nameOf(other, source));
@@ -163,7 +167,7 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(applied, step.region, step.store, says));
   }
 
-  private onTold(event: EventOf<'txn.committed'>, record: TraceRecord, report: Report): void {
+  private onTold(event: EventOf<'txn.committed'>, record: TraceRecord, report: ReportViolation): void {
     const txn = this.txnOf(clusterOf(event.client), event.startTs);
     this.evaluations++;
     this.set({ ...txn, told: event.client, commitTs: event.commitTs });
@@ -178,7 +182,11 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(record, 0, 0, says));
   }
 
-  private onAborted({ client, startTs }: EventOf<'txn.aborted'>, record: TraceRecord, report: Report): void {
+  private onAborted(
+    { client, startTs }: EventOf<'txn.aborted'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     // Skip readers: a reader writes nothing, and its timestamp is not its own, since a safe ts is often the start ts of a lock.
     if (isReader(client)) return;
     const txn = this.txnOf(clusterOf(client), startTs);
@@ -191,7 +199,7 @@ class TxnAtomicity extends CheckBase {
    * Checks at the end of a run that each acknowledged transaction has committed all its keys. By then every client has its answer, and
    * locks remain only in tables that no changefeed reads.
    */
-  private onDrained(record: TraceRecord, report: Report): void {
+  private onDrained(record: TraceRecord, report: ReportViolation): void {
     for (const txn of this.txns.values()) {
       if (txn.told === null) continue;
       this.evaluations++;

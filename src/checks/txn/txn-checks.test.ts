@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { CheckSpec } from '../check.ts';
 import { bankSum } from './bank-sum.ts';
-import { Basis } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/basis.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
-import { TraceBuilder, judge } from '../testing.ts';
+import { TraceBuilder, runCheck } from '../testing.ts';
 import { txnAtomicity } from './txn-atomicity.ts';
 import type { Ts } from '../../model/ts.ts';
 
@@ -19,7 +19,7 @@ function both(trace: TraceBuilder): TraceBuilder {
 }
 
 function words(spec: CheckSpec, trace: TraceBuilder): string[] {
-  return [...judge(spec, trace.add({ kind: 'run.drained' })).words];
+  return [...runCheck(spec, trace.add({ kind: 'run.drained' })).words];
 }
 
 test('a transaction that is committed at all of its keys is whole', () => {
@@ -91,7 +91,7 @@ test.each([
 ])('a lock may stay in the accounts only if no changefeed reads them: %s', (rule, violations) => {
   const trace = both(started()).commitKey('t1_r0', 10, 20).txnCommitted(10, 20, ['t1_r0', 't1_r1']);
   const filtered = () => {
-    const basis = new Basis();
+    const basis = new SharedCheckState();
     basis.owed.observe({
       kind: 'ddl.followed',
       changefeed: 'cf-1',
@@ -101,7 +101,7 @@ test.each([
     });
     return basis;
   };
-  expect(judge(txnAtomicity, trace.add({ kind: 'run.drained' }), filtered).words).toHaveLength(violations);
+  expect(runCheck(txnAtomicity, trace.add({ kind: 'run.drained' }), filtered).words).toHaveLength(violations);
 });
 
 test('a commit of the second cluster carries upstream transactions whole', () => {

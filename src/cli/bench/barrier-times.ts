@@ -1,7 +1,7 @@
 import type { TraceRecord } from '../../model/trace.ts';
 
 /** The mean duration of each stage of a view's checkpoints, in µs. */
-export interface BarrierTerms {
+export interface BarrierStageTimes {
   /**
    * The time from injecting the barrier that ends an epoch until the last actor has passed it. The next three run on until the epoch is
    * collected, durable and visible.
@@ -18,7 +18,8 @@ export class BarrierTimes {
   private readonly passed = new Map<string, number>();
   private readonly collected = new Map<number, readonly [passedAt: number, at: number]>();
   private committed: { readonly epoch: number; readonly at: number } | null = null;
-  private readonly done: (BarrierTerms & { readonly barrierAt: number; readonly visibleAt: number })[] = [];
+  private readonly done: (BarrierStageTimes & { readonly barrierAt: number; readonly visibleAt: number })[] =
+    [];
 
   constructor(
     private readonly stream: string,
@@ -52,8 +53,8 @@ export class BarrierTimes {
     this.committed = null;
   }
 
-  get terms(): BarrierTerms {
-    const mean = (term: keyof BarrierTerms) =>
+  get terms(): BarrierStageTimes {
+    const mean = (term: keyof BarrierStageTimes) =>
       this.done.reduce((sum, each) => sum + each[term], 0) / this.done.length;
     return {
       pathUs: mean('pathUs'),

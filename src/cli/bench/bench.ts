@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { didYouMean } from '../../scenario/nearest.ts';
 import type { Args, Flag, HelpText } from '../args.ts';
 import { benchBlame } from './blame.ts';
-import type { Command } from '../command.ts';
+import type { CliCommand } from '../command.ts';
 import { benchPlans } from './plans.ts';
 import { RAFT_BENCHES } from './raft.ts';
 import { benchCheckpoint } from './checkpoint.ts';
@@ -19,12 +19,12 @@ import { benchReplication } from './replication.ts';
 import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchZones } from './zones.ts';
 import { firstLightBench, largeBench, writesBench } from './scenarios.ts';
-import { drive } from '../drive.ts';
+import { runScenario } from '../drive.ts';
 import { SEARCH_FLAGS } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
-import type { BenchFigure, Parts } from '../parts.ts';
+import type { BenchFigure, CliDependencies } from '../parts.ts';
 import { median } from './stats.ts';
-import { grouped, table } from '../table.ts';
+import { groupDigits, formatTable } from '../table.ts';
 
 /** The default and maximum length of the run on which `bench seek` measures, in simulated seconds. A shorter run gives a quick estimate. */
 const SEEK_BENCH_S = 600;
@@ -32,7 +32,7 @@ const SEEK_BENCH_S = 600;
 const RUNS_MIN = 3;
 const RUNS_MAX = 101;
 
-type Measure = (runs: number, io: Io, parts: Parts) => Promise<Result<readonly BenchFigure[]>>;
+type Measure = (runs: number, io: Io, parts: CliDependencies) => Promise<Result<readonly BenchFigure[]>>;
 
 /** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
@@ -46,7 +46,7 @@ const CALIBRATION = 'calibration';
 /** The name of the benchmark of seeking back in time. It takes minutes, so it runs only when named. */
 const SEEK = 'seek';
 
-type Study = (json: boolean, io: Io, parts: Parts, runs: number) => Promise<Result<number>>;
+type Study = (json: boolean, io: Io, parts: CliDependencies, runs: number) => Promise<Result<number>>;
 
 /** The benchmarks that print a table of their own, mostly in simulated time. They run only when named. */
 const STUDIES: Readonly<Record<string, Study>> = {
@@ -96,7 +96,7 @@ const ABOUT: Readonly<Record<string, HelpText>> = {
 };
 const BENCH_NAMES = Object.keys(ABOUT);
 
-export const BENCH: Command = {
+export const BENCH_COMMAND: CliCommand = {
   name: 'bench',
   summary: 'Run benchmarks.',
   details: `Without a name it runs these: ${[CALIBRATION, ...Object.keys(BENCHES)].join(', ')}.`,
@@ -131,7 +131,7 @@ function onlyForHunt(flag: Flag): Flag {
  * Measures how fast this machine runs Raftide. The calibration is a fixed loop of integer work, so that figures from
  * different machines can be compared: each rate is also given per unit of it.
  */
-async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const chosen = args.positional[0];
   const only = BENCH_NAMES.find((name) => name === chosen);
   if (chosen !== undefined && only === undefined)
@@ -205,10 +205,14 @@ function figuresText(figures: readonly BenchFigure[], runs: number, calibration:
     figure.unit,
     perCalibration(figure, calibration),
   ]);
-  return `${table([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`;
+  return `${formatTable([head, ...rows], [1, 3])}\nmedians of ${runs} runs${hasRaft ? '; raft in CPU time' : ''}\n`;
 }
 
-async function raftBench(runs: number, _: Io, parts: Parts): Promise<Result<readonly BenchFigure[]>> {
+async function raftBench(
+  runs: number,
+  _: Io,
+  parts: CliDependencies,
+): Promise<Result<readonly BenchFigure[]>> {
   const figures: BenchFigure[] = [];
   for (const row of RAFT_BENCHES) {
     const figure = await parts.inFreshThread({ kind: 'raft-bench', row, runs });
@@ -222,7 +226,7 @@ async function scenarioBench(
   scenario: ScenarioDoc,
   runs: number,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
 ): Promise<Result<readonly BenchFigure[]>> {
   const reports = await repeat(scenario, runs, io, parts);
   if (!reports.ok) return reports;
@@ -245,12 +249,12 @@ async function repeat(
   scenario: ScenarioDoc,
   runs: number,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
 ): Promise<Result<readonly Report[]>> {
   const reports: Report[] = [];
   // The first run compiles the code and is not counted.
   for (let i = 0; i <= runs; i++) {
-    const report = await drive(scenario, parts, io, { progress: false });
+    const report = await runScenario(scenario, parts, io, { progress: false });
     if (!report.ok) return report;
     const first = reports[0];
     if (first !== undefined && first.fingerprint !== report.value.fingerprint) {
@@ -287,6 +291,6 @@ function perCalibration(figure: BenchFigure, calibration: number): string {
 }
 
 function number(value: number): string {
-  if (value >= 1_000) return grouped(Math.round(value));
+  if (value >= 1_000) return groupDigits(Math.round(value));
   return value >= 10 ? value.toFixed(1) : value.toPrecision(3);
 }

@@ -2,16 +2,16 @@
  * What a test action costs, which is known by construction (model-labelled). A `reroll` is a placebo: it changes only the random draws. An
  * action that costs `delivery` leaves writes alone; for one that costs `writes`, nothing is claimed about delivery.
  */
-export type Cost = 'nothing' | 'delivery' | 'writes';
+export type ActionCost = 'nothing' | 'delivery' | 'writes';
 
 /** Test actions by cost and story, written as for `--do`. */
-export type BlameCases = Readonly<Record<Cost, Readonly<Record<string, readonly string[]>>>>;
+export type BlameCases = Readonly<Record<ActionCost, Readonly<Record<string, readonly string[]>>>>;
 
 /**
  * Test actions that are judged as the page judges a click: until the run has settled, for 8 s at most. They fall in calm periods, in
  * elections, and in lock conflicts.
  */
-export const CLICKS: BlameCases = {
+export const CLICK_CASES: BlameCases = {
   nothing: {
     'first-light': [
       'at=5s get key=g',
@@ -140,7 +140,7 @@ export const CLICKS: BlameCases = {
 };
 
 /** Test actions that are judged as `compare` judges two variants, grouped by the length of the compared window in seconds. */
-export const WINDOWS: readonly (readonly [seconds: number, cases: BlameCases])[] = [
+export const WINDOW_CASES: readonly (readonly [seconds: number, cases: BlameCases])[] = [
   [
     20,
     {

@@ -8,12 +8,12 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { NO_CHANGES, withChanges } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import type { BlameCases, Cost } from './blame-cases.ts';
-import { CLICKS, WINDOWS } from './blame-cases.ts';
+import type { BlameCases, ActionCost } from './blame-cases.ts';
+import { CLICK_CASES, WINDOW_CASES } from './blame-cases.ts';
 import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 import type { Io } from '../io.ts';
-import { Counter } from '../counter.ts';
-import { table } from '../table.ts';
+import { ProgressCounter } from '../counter.ts';
+import { formatTable } from '../table.ts';
 
 const HORIZON_US = 8 * US_PER_S;
 const FALSE_BLAME_MAX = 0.05;
@@ -22,19 +22,19 @@ const MISSED_MAX = 0.1;
 interface BlameCase {
   readonly story: string;
   readonly do: string;
-  readonly costs: Cost;
+  readonly costs: ActionCost;
   /** The length of the compared window in seconds; null for a case that is judged as a click. */
   readonly windowS: number | null;
 }
 
 const BLAME_CASES: readonly BlameCase[] = [
-  ...listOf(CLICKS, null),
-  ...WINDOWS.flatMap(([seconds, cases]) => listOf(cases, seconds)),
+  ...listOf(CLICK_CASES, null),
+  ...WINDOW_CASES.flatMap(([seconds, cases]) => listOf(cases, seconds)),
 ];
 
 /** `bench blame`: how often the comparison of two runs blames a harmless action, and how often it misses a costly one. */
 export async function benchBlame(json: boolean, io: Io): Promise<Result<number>> {
-  const counter = new Counter(io, io.errIsTerminal, BLAME_CASES.length, 'cases');
+  const counter = new ProgressCounter(io, io.errIsTerminal, BLAME_CASES.length, 'cases');
   const cases: Judged[] = [];
   for (const each of BLAME_CASES) {
     const judged = judge(each);
@@ -57,7 +57,7 @@ export async function benchBlame(json: boolean, io: Io): Promise<Result<number>>
   const isGood = all.falseBlame <= FALSE_BLAME_MAX * all.harmless && all.missed <= MISSED_MAX * all.costly;
   const wrong = cases.filter(({ isBlamed, isMissed }) => isBlamed || isMissed);
   const lines = [
-    table([
+    formatTable([
       ['cases', 'false blame', 'missed'],
       ...[...rows, all].map((row) => [
         row.name,

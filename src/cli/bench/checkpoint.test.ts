@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createEngine } from '../../engine/index.ts';
-import { compareScopes, predictAges } from './checkpoint.ts';
+import { compareScopes, predictViewAges } from './checkpoint.ts';
 
 test('the smaller the scope, the fewer views grow old, restart and repeat work; the smallest keeps a log', () => {
   const rows = compareScopes({ createEngine });
@@ -14,7 +14,7 @@ test('the smaller the scope, the fewer views grow old, restart and repeat work; 
 }, 60_000);
 
 test('the terms of one interval predict the ages at others @full', () => {
-  const rows = predictAges({ createEngine }, 30);
+  const rows = predictViewAges({ createEngine }, 30);
   expect(rows).toHaveLength(12);
   for (const { offPercent } of rows) expect(Math.abs(offPercent)).toBeLessThan(5);
 }, 60_000);

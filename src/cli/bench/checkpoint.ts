@@ -1,22 +1,22 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { SCOPES } from '../../model/streaming/spec.ts';
+import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { BarrierTimes } from './barrier-times.ts';
 import type { Io } from '../io.ts';
-import type { Parts } from '../parts.ts';
-import { table } from '../table.ts';
+import type { CliDependencies } from '../parts.ts';
+import { formatTable } from '../table.ts';
 
 /**
  * `bench checkpoint`: what each checkpoint scope costs and saves, in simulated time. One streaming cluster per scope reads the same
  * changefeed.
  */
 
-type Engines = Pick<Parts, 'createEngine'>;
+type Engines = Pick<CliDependencies, 'createEngine'>;
 
 const { accounts, rich, levels, ledger, auditAccounts } = VIEWS;
 /** The time that the view `levels` needs per row when it cannot keep up. With `BUSY_US` it is busy for only a part of each second. */
@@ -41,12 +41,12 @@ function run(
 ) {
   const views = [accounts, rich, { ...levels, rowUs }, ledger, auditAccounts];
   const scenario = streamingStory(
-    SCOPES.map((scope) => stream(views, { id: scope, scope, ...changes })),
+    COMMIT_SCOPES.map((scope) => stream(views, { id: scope, scope, ...changes })),
     { id: 'bench-checkpoint', title: '', shows: '', untilUs, commands },
   );
   const built = parts.createEngine(scenario, { history: false, checks: [] });
   if (!built.ok) throw new AssertionError(built.error);
-  const times = SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
+  const times = COMMIT_SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
   built.value.onRecord = (record) => times.forEach((each) => each.observe(record));
   built.value.advance(untilUs);
   return { times, reports: built.value.report().streaming ?? [] };
@@ -84,7 +84,7 @@ export function compareScopes(parts: Engines) {
  * Predicts a view's mean age at other barrier intervals and checkpoint frequencies from the stage times of a run with one checkpoint a
  * second, and measures it too.
  */
-export function predictAges(parts: Engines, seconds = PREDICTED_S) {
+export function predictViewAges(parts: Engines, seconds = PREDICTED_S) {
   const base = run(parts, BUSY_US, seconds * US_PER_S).times;
   return RHYTHMS.flatMap((rhythm) => {
     const { times } = run(parts, BUSY_US, seconds * US_PER_S, rhythm);
@@ -97,7 +97,7 @@ export function predictAges(parts: Engines, seconds = PREDICTED_S) {
         (rhythm.checkpointFrequency * rhythm.barrierIntervalUs) / 2;
       const measuredUs = times[i]?.meanAgeUs ?? NaN;
       return {
-        scope: SCOPES[i] ?? '',
+        scope: COMMIT_SCOPES[i] ?? '',
         ...rhythm,
         ...terms,
         predictedUs,
@@ -111,11 +111,11 @@ export function predictAges(parts: Engines, seconds = PREDICTED_S) {
 export async function benchCheckpoint(json: boolean, io: Io, parts: Engines): Promise<Result<number>> {
   io.err('measuring four scopes …\n');
   const scopes = compareScopes(parts);
-  const predictions = predictAges(parts);
+  const predictions = predictViewAges(parts);
   const agrees = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
   const ms = (us: number) => (us / US_PER_MS).toFixed(1);
   const sections = [
-    table(
+    formatTable(
       [
         [
           'scope',
@@ -140,7 +140,7 @@ export async function benchCheckpoint(json: boolean, io: Io, parts: Engines): Pr
       [1, 2, 3, 4, 5, 6, 7, 8],
     ),
     'Median ages over 30 s in which one view cannot keep up. In a second run its actor fails after 21 s.',
-    table(
+    formatTable(
       [
         [
           'scope',

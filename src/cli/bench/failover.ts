@@ -1,16 +1,16 @@
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { loseZone } from '../../engine/sweep/zone-loss.ts';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { Io } from '../io.ts';
 import { median } from './stats.ts';
-import { table } from '../table.ts';
+import { formatTable } from '../table.ts';
 
 const SEEDS = 200;
 
 /** `bench failover`: measures what the loss of a zone costs, in simulated time. */
 export async function benchFailover(json: boolean, io: Io): Promise<Result<number>> {
-  const rows = Object.entries({ production: DEFAULT_CONFIG, fast: WATCHABLE_CONFIG }).map(
+  const rows = Object.entries({ production: DEFAULT_CONFIG, fast: FAST_TIMERS_CONFIG }).map(
     ([clocks, config]) => {
       const runs = Array.from({ length: SEEDS }, (_, seed) => loseZone(seed, config));
       const spread = (ms: readonly number[]) => ({ median: median(ms), worst: Math.max(...ms) });
@@ -33,7 +33,7 @@ export async function benchFailover(json: boolean, io: Io): Promise<Result<numbe
   await io.out(
     json
       ? `${JSON.stringify({ seeds: SEEDS, rows })}\n`
-      : `${table([head, ...cells], [1, 2, 3, 4, 5])}\nmedians of ${SEEDS} seeds, from the loss of a zone\n`,
+      : `${formatTable([head, ...cells], [1, 2, 3, 4, 5])}\nmedians of ${SEEDS} seeds, from the loss of a zone\n`,
   );
   return ok(0);
 }

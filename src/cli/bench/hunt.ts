@@ -7,13 +7,13 @@ import { didYouMean } from '../../scenario/nearest.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { Args } from '../args.ts';
 import { huntReport } from '../hunt/report.ts';
-import { readSearch } from '../hunt/hunt.ts';
+import { readSearchFlags } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
-import type { Parts } from '../parts.ts';
-import { Pool } from '../pool.ts';
+import type { CliDependencies } from '../parts.ts';
+import { HuntThreadPool } from '../pool.ts';
 import { readJobs } from '../seeds.ts';
 import { median } from './stats.ts';
-import { grouped } from '../table.ts';
+import { groupDigits } from '../table.ts';
 
 /** The ids of the rules that are on by default and that a check guards. */
 const GUARDED = RULES.filter(({ initially, guards }) => initially === 'on' && guards.length > 0).map(
@@ -42,14 +42,14 @@ const RULE_WIDTH = Math.max(...GUARDED.map((id) => id.length));
  * `bench hunt`: runs a hunt with each rule switched off in turn. A row is printed as soon as it is known, since all together take about an
  * hour of CPU.
  */
-export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+export async function benchHunt(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const chosen = [...new Set(args.positional.slice(1))];
   const unknown = chosen.find((id) => !GUARDED.includes(id));
   if (unknown !== undefined)
     return fail(
       `no rule ${JSON.stringify(unknown)} that is on and guarded${didYouMean(unknown, GUARDED) || '; try rules'}`,
     );
-  const plan = readSearch(args);
+  const plan = readSearchFlags(args);
   if (!plan.ok) return plan;
   const jobs = readJobs(args.value('--jobs'), parts.cpus);
   if (!jobs.ok) return jobs;
@@ -57,7 +57,7 @@ export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Resul
   const print = async (line: string) => (json ? io.err(`${line}\n`) : io.out(`${line}\n`));
 
   const rows: Row[] = [];
-  const pool = new Pool(parts.startThread, jobs.value);
+  const pool = new HuntThreadPool(parts.startThread, jobs.value);
   try {
     await print(lineOf('rule', 'runs', 'events', 'steps', 'found by'));
     for (const rule of chosen.length > 0 ? chosen : GUARDED) {
@@ -78,7 +78,7 @@ export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Resul
   await io.out(
     json
       ? `${JSON.stringify({ seed, budget, found: finds.length, of: rows.length, medianSteps, rules: rows })}\n`
-      : `${share} within ${grouped(budget)} events each${medianSteps === null ? '' : `; median steps: ${medianSteps}`}\n`,
+      : `${share} within ${groupDigits(budget)} events each${medianSteps === null ? '' : `; median steps: ${medianSteps}`}\n`,
   );
   return ok(0);
 }
@@ -103,7 +103,7 @@ function textOf({ rule, runs, events, found }: Row): string {
     found === null
       ? 'not found'
       : `${found.check}${found.guard ? '' : ' (not its guard)'}, from ${found.base}`;
-  return lineOf(rule, String(runs), grouped(events), String(found?.steps ?? ''), by);
+  return lineOf(rule, String(runs), groupDigits(events), String(found?.steps ?? ''), by);
 }
 
 function lineOf(rule: string, runs: string, events: string, steps: string, by: string): string {

@@ -7,14 +7,14 @@ import type { ImportedCluster } from '../../dump/cluster.ts';
 import type { Plan } from '../../dump/plan/index.ts';
 import { findingsOf } from '../../dump/questions/index.ts';
 import { readText } from '../../dump/read/text.ts';
-import { inspectReport, planBy } from '../../headless/inspect.ts';
+import { inspectReport, parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Io } from '../io.ts';
-import type { BenchFigure, Parts } from '../parts.ts';
+import type { BenchFigure, CliDependencies } from '../parts.ts';
 import { median } from './stats.ts';
 
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
-export function benchInspect(runs: number, io: Io, parts: Parts): readonly BenchFigure[] {
+export function benchInspect(runs: number, io: Io, parts: CliDependencies): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
     const sketch = randomSketch(regions, 1);
     const texts = [storeText(sketch), regionText(sketch)];
@@ -27,7 +27,7 @@ export function benchInspect(runs: number, io: Io, parts: Parts): readonly Bench
     );
   };
   const planned = (imported: ImportedCluster): Plan => {
-    const plan = planBy(imported, 'remove 11 14; add 4', 'plan');
+    const plan = parsePlanOption(imported, 'remove 11 14; add 4', 'plan');
     if (!plan.ok) throw new AssertionError(plan.error);
     return plan.value;
   };

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { extremeScenario, heldBy, SEARCH_BUDGET } from './memory.ts';
+import { extremeScenario, measureMemory, SEARCH_BUDGET_BYTES } from './memory.ts';
 
 // The seeds are the worst that `raftide bench memory` found. The margin is needed because a run stops only after the item that exceeded the
 // budget, and compiled code is on the heap too.
 test.each(partOf([27, 24, 61, 48, 67, 2, 69, 10, 66, 44]))(
   'the extreme document %i holds no more than it counts, and stays within its budget @full',
   (seed) => {
-    const { counted, real } = heldBy(extremeScenario(seed));
+    const { counted, real } = measureMemory(extremeScenario(seed));
     expect(real).toBeLessThan(1.25 * counted);
-    expect(real).toBeLessThan(1.25 * SEARCH_BUDGET);
+    expect(real).toBeLessThan(1.25 * SEARCH_BUDGET_BYTES);
   },
 );
 
@@ -28,7 +28,7 @@ test.each([
     workload: [{ id: 'load', threads: 1, thinkUs: '2s', ...load }],
   });
   if (!scenario.ok) throw new Error(scenario.error);
-  const { counted, real } = heldBy(scenario.value);
-  expect(counted).toBeGreaterThan(SEARCH_BUDGET);
+  const { counted, real } = measureMemory(scenario.value);
+  expect(counted).toBeGreaterThan(SEARCH_BUDGET_BYTES);
   expect(real).toBeLessThan(1.25 * counted);
 });

@@ -9,11 +9,11 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import type { Io } from '../io.ts';
 import { heapBytesOf } from '../memory.ts';
-import { table } from '../table.ts';
+import { formatTable } from '../table.ts';
 
 const SEEDS = 70;
 /** The memory budget of each searched run, in bytes. It is small so that the search is quick; a run's memory grows evenly. */
-export const SEARCH_BUDGET = 40_000_000;
+export const SEARCH_BUDGET_BYTES = 40_000_000;
 /** The most queue items that each searched run executes. A run that is still below its memory budget by then is not among the worst. */
 const ITEMS_MAX = 60_000;
 
@@ -81,10 +81,10 @@ export function extremeScenario(seed: number): ScenarioDoc {
 }
 
 /** Runs a scenario, and returns when it stopped and its memory then: the bytes that the engine counted, and those on the heap. */
-export function heldBy(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
+export function measureMemory(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
   const real = heapBytesOf(() => {
-    const built = createEngine(scenario, { history: false, memoryBytes: SEARCH_BUDGET });
+    const built = createEngine(scenario, { history: false, memoryBytes: SEARCH_BUDGET_BYTES });
     const engine = must(built.ok ? built.value : null, 'an engine');
     run.at = engine.advance(scenario.untilUs, ITEMS_MAX).at;
     run.counted = engine.memoryBytes;
@@ -95,7 +95,7 @@ export function heldBy(scenario: ScenarioDoc): { at: number; counted: number; re
 
 /** `bench memory`: searches for the scenarios that use the most memory, compared with their budget. */
 export async function benchMemory(json: boolean, io: Io): Promise<Result<number>> {
-  const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...heldBy(extremeScenario(seed)) }));
+  const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...measureMemory(extremeScenario(seed)) }));
   const worst = all.toSorted((a, b) => b.real - a.real).slice(0, 10);
   const mb = (bytes: number) => (bytes / 1_000_000).toFixed(1);
   const rows = worst.map(({ seed, at, counted, real }) => [
@@ -106,8 +106,8 @@ export async function benchMemory(json: boolean, io: Io): Promise<Result<number>
   ]);
   await io.out(
     json
-      ? `${JSON.stringify({ budget: SEARCH_BUDGET, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
-      : `${table([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(SEARCH_BUDGET)} MB\n`,
+      ? `${JSON.stringify({ budget: SEARCH_BUDGET_BYTES, worst: worst.map((row) => ({ ...row, doc: extremeScenario(row.seed) })) })}\n`
+      : `${formatTable([['seed', 'stopped at', 'counted MB', 'heap MB'], ...rows], [0, 1, 2, 3])}\nthe worst of ${SEEDS} documents, with a budget of ${mb(SEARCH_BUDGET_BYTES)} MB\n`,
   );
   return ok(0);
 }

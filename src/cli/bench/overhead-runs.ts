@@ -5,14 +5,14 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { withoutCdc } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import type { Parts } from '../parts.ts';
+import type { CliDependencies } from '../parts.ts';
 import { median } from './stats.ts';
 
 /** The variants that `bench overhead` compares. Each runs the load of the story `ycsb-a`, every thread as fast as it is answered. */
-export const BUILDS = ['off', 'hlc', 'batch-tso', 'lock-free'] as const;
-export type Build = (typeof BUILDS)[number];
+export const CAPTURE_VARIANTS = ['off', 'hlc', 'batch-tso', 'lock-free'] as const;
+export type CaptureVariant = (typeof CAPTURE_VARIANTS)[number];
 
-export const BUILD_WORDS: Readonly<Record<Build, string>> = {
+export const VARIANT_LABELS: Readonly<Record<CaptureVariant, string>> = {
   off: 'capture off',
   hlc: 'HLC',
   'batch-tso': 'batched TSO',
@@ -20,26 +20,26 @@ export const BUILD_WORDS: Readonly<Record<Build, string>> = {
 };
 
 /** The store settings that model what change capture costs for each write. */
-export const COSTS = ['stampUs', 'guardUs', 'observeEntryUs'] as const;
-export type Costs = Partial<Pick<SystemConfig['store'], (typeof COSTS)[number]>>;
+export const COST_SETTINGS = ['stampUs', 'guardUs', 'observeEntryUs'] as const;
+export type CostOverrides = Partial<Pick<SystemConfig['store'], (typeof COST_SETTINGS)[number]>>;
 
 /** The number of client threads: enough that every store handles writes of several clients at once. */
-export const THREADS = 32;
+export const CLIENT_THREADS = 32;
 /** The prototype's goal: change capture causes a regression of less than this many percent. */
-export const GOAL_PERCENT = 10;
+export const OVERHEAD_GOAL_PERCENT = 10;
 
 /** When the load starts. By then every Region is subscribed, so that each write is captured. */
 const START_US = US_PER_S;
 /** The start of the load that is left out of a sample, because all threads begin at the same instant. */
 const WARM_UP_US = 50 * US_PER_MS;
 
-export interface Setup {
-  readonly build: Build;
+export interface OverheadSetup {
+  readonly build: CaptureVariant;
   readonly threads: number;
-  readonly costs?: Costs;
+  readonly costs?: CostOverrides;
 }
 
-export interface Figures {
+export interface OverheadMetrics {
   readonly opsPerS: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
@@ -48,13 +48,17 @@ export interface Figures {
   readonly beforeProposeP99Ms: number;
 }
 
-export function overheadScenario({ build, threads, costs }: Setup, seed: number, runUs: number): ScenarioDoc {
+export function overheadScenario(
+  { build, threads, costs }: OverheadSetup,
+  seed: number,
+  runUs: number,
+): ScenarioDoc {
   const story = libraryDoc('ycsb-a');
   if (story === null) throw new Error('the story ycsb-a is gone');
   const { config } = story;
   const scenario: ScenarioDoc = {
     ...story,
-    id: `ycsb-a ${BUILD_WORDS[build]}`,
+    id: `ycsb-a ${VARIANT_LABELS[build]}`,
     seed,
     beats: [],
     config: {
@@ -78,12 +82,12 @@ export function overheadScenario({ build, threads, costs }: Setup, seed: number,
  * Measures throughput and latency in a short run without checks. It computes exact quantiles, because a report's are rounded by as much as
  * the small costs add.
  */
-export function sample(
-  setup: Setup,
+export function sampleOverhead(
+  setup: OverheadSetup,
   seed: number,
   windowUs: number,
-  parts: Pick<Parts, 'createEngine'>,
-): Result<Figures> {
+  parts: Pick<CliDependencies, 'createEngine'>,
+): Result<OverheadMetrics> {
   const runUs = WARM_UP_US + windowUs;
   const built = parts.createEngine(overheadScenario(setup, seed, runUs), { history: false, checks: [] });
   if (!built.ok) return built;
@@ -114,13 +118,13 @@ function quantileMs(valuesUs: readonly number[], percent: number): number {
 }
 
 /** A run's metrics, with their ratios to those of a run without change capture. */
-export interface Compared extends Figures {
+export interface MetricsWithRatios extends OverheadMetrics {
   readonly throughputRatio: number;
   readonly p50Ratio: number;
   readonly p99Ratio: number;
 }
 
-export function compared(figures: Figures, base: Figures): Compared {
+export function compareWithBaseline(figures: OverheadMetrics, base: OverheadMetrics): MetricsWithRatios {
   return {
     ...figures,
     throughputRatio: figures.opsPerS / base.opsPerS,
@@ -130,13 +134,13 @@ export function compared(figures: Figures, base: Figures): Compared {
 }
 
 /** Returns the overhead in percent: the larger of the rise in p99 latency and the fall in throughput. */
-export function costPercent({ throughputRatio, p99Ratio }: Compared): number {
+export function overheadPercent({ throughputRatio, p99Ratio }: MetricsWithRatios): number {
   return Math.max(p99Ratio - 1, 1 - throughputRatio) * 100;
 }
 
 /** Returns the median of each metric over several runs. */
-export function medians(runs: readonly Figures[]): Figures {
-  const of = (name: keyof Figures): number => median(runs.map((run) => run[name]));
+export function medianMetrics(runs: readonly OverheadMetrics[]): OverheadMetrics {
+  const of = (name: keyof OverheadMetrics): number => median(runs.map((run) => run[name]));
   return {
     opsPerS: of('opsPerS'),
     p50Ms: of('p50Ms'),

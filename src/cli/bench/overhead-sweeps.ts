@@ -5,17 +5,17 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Io } from '../io.ts';
 import {
-  BUILD_WORDS,
-  compared,
-  costPercent,
-  COSTS,
-  GOAL_PERCENT,
-  medians,
-  sample,
-  THREADS,
+  VARIANT_LABELS,
+  compareWithBaseline,
+  overheadPercent,
+  COST_SETTINGS,
+  OVERHEAD_GOAL_PERCENT,
+  medianMetrics,
+  sampleOverhead,
+  CLIENT_THREADS,
 } from './overhead-runs.ts';
-import type { Build, Compared, Figures, Setup } from './overhead-runs.ts';
-import type { Parts } from '../parts.ts';
+import type { CaptureVariant, MetricsWithRatios, OverheadMetrics, OverheadSetup } from './overhead-runs.ts';
+import type { CliDependencies } from '../parts.ts';
 
 /**
  * The sweeps of `bench overhead`: how the overhead of change capture varies with the load and with each modelled cost, and where it exceeds
@@ -35,11 +35,11 @@ const BISECTIONS = 2;
 const THREAD_TIME_US = 20 * US_PER_S;
 const WINDOW_MIN_US = 50 * US_PER_MS;
 
-export type Point = Compared & { readonly value: number };
+export type SweepPoint = MetricsWithRatios & { readonly value: number };
 
-export interface Curve {
+export interface OverheadCurve {
   /** The measured points, by ascending value of the swept parameter. */
-  readonly points: readonly Point[];
+  readonly points: readonly SweepPoint[];
   /**
    * The last value at which the overhead is within the goal (null if none is) and the first beyond it. Null if all values are within the
    * goal.
@@ -47,17 +47,17 @@ export interface Curve {
   readonly crossing: { readonly within: number | null; readonly beyond: number } | null;
 }
 
-export interface Sweep extends Curve {
-  readonly build: Build;
-  readonly varies: 'threads' | (typeof COSTS)[number];
+export interface Sweep extends OverheadCurve {
+  readonly build: CaptureVariant;
+  readonly varies: 'threads' | (typeof COST_SETTINGS)[number];
 }
 
 /** Measures the overhead at each step up to the first that exceeds the goal, and then bisects between that step and the one before. */
-export function curveOf(
+export function measureCurve(
   steps: readonly number[],
-  measure: (value: number) => Result<Compared>,
-): Result<Curve> {
-  const points: Point[] = [];
+  measure: (value: number) => Result<MetricsWithRatios>,
+): Result<OverheadCurve> {
+  const points: SweepPoint[] = [];
   let within: number | null = null;
   let beyond: number | null = null;
   for (let step = 0, bisections = 0; bisections < BISECTIONS;) {
@@ -68,7 +68,7 @@ export function curveOf(
     const measured = measure(value);
     if (!measured.ok) return measured;
     points.push({ value, ...measured.value });
-    if (costPercent(measured.value) < GOAL_PERCENT) within = value;
+    if (overheadPercent(measured.value) < OVERHEAD_GOAL_PERCENT) within = value;
     else beyond = value;
   }
   return ok({
@@ -77,20 +77,20 @@ export function curveOf(
   });
 }
 
-export function overheadSweeps(seeds: number, io: Io, parts: Parts): Result<readonly Sweep[]> {
-  const known = new Map<string, Figures>();
-  const figuresOf = (setup: Setup): Result<Figures> => {
+export function overheadSweeps(seeds: number, io: Io, parts: CliDependencies): Result<readonly Sweep[]> {
+  const known = new Map<string, OverheadMetrics>();
+  const figuresOf = (setup: OverheadSetup): Result<OverheadMetrics> => {
     const name = JSON.stringify(setup);
     const before = known.get(name);
     if (before !== undefined) return ok(before);
     const windowUs = Math.max(WINDOW_MIN_US, Math.floor(THREAD_TIME_US / setup.threads));
-    const runs: Figures[] = [];
+    const runs: OverheadMetrics[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
-      const run = sample(setup, seed, windowUs, parts);
+      const run = sampleOverhead(setup, seed, windowUs, parts);
       if (!run.ok) return run;
       runs.push(run.value);
     }
-    const figures = medians(runs);
+    const figures = medianMetrics(runs);
     known.set(name, figures);
     return ok(figures);
   };
@@ -98,23 +98,23 @@ export function overheadSweeps(seeds: number, io: Io, parts: Parts): Result<read
     ...(['batch-tso', 'lock-free'] as const).map(
       (build) => ({ build, varies: 'threads', steps: THREAD_STEPS }) as const,
     ),
-    ...COSTS.map((varies) => {
+    ...COST_SETTINGS.map((varies) => {
       const steps = COST_STEPS.map((times) => times * SETTINGS.store[varies].real);
       return { build: 'batch-tso', varies, steps } as const;
     }),
   ];
   const sweeps: Sweep[] = [];
   for (const { build, varies, steps } of axes) {
-    const curve = curveOf(steps, (value) => {
-      io.err(`measuring ${BUILD_WORDS[build]}, ${varies} = ${value} …\n`);
-      const setup: Setup =
+    const curve = measureCurve(steps, (value) => {
+      io.err(`measuring ${VARIANT_LABELS[build]}, ${varies} = ${value} …\n`);
+      const setup: OverheadSetup =
         varies === 'threads'
           ? { build, threads: value }
-          : { build, threads: THREADS, costs: { [varies]: value } };
+          : { build, threads: CLIENT_THREADS, costs: { [varies]: value } };
       const base = figuresOf({ build: 'off', threads: setup.threads });
       if (!base.ok) return base;
       const own = figuresOf(setup);
-      return own.ok ? ok(compared(own.value, base.value)) : own;
+      return own.ok ? ok(compareWithBaseline(own.value, base.value)) : own;
     });
     if (!curve.ok) return curve;
     sweeps.push({ build, varies, ...curve.value });

@@ -3,23 +3,23 @@ import { fail, ok } from '../../base/result.ts';
 import type { Report } from '../../model/report.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { drive } from '../drive.ts';
+import { runScenario } from '../drive.ts';
 import type { Io } from '../io.ts';
 import {
-  BUILD_WORDS,
-  BUILDS,
-  compared,
-  costPercent,
-  GOAL_PERCENT,
-  medians,
+  VARIANT_LABELS,
+  CAPTURE_VARIANTS,
+  compareWithBaseline,
+  overheadPercent,
+  OVERHEAD_GOAL_PERCENT,
+  medianMetrics,
   overheadScenario,
-  THREADS,
+  CLIENT_THREADS,
 } from './overhead-runs.ts';
-import type { Build, Compared, Figures } from './overhead-runs.ts';
+import type { CaptureVariant, MetricsWithRatios, OverheadMetrics } from './overhead-runs.ts';
 import { overheadSweeps } from './overhead-sweeps.ts';
 import type { Sweep } from './overhead-sweeps.ts';
-import type { Parts } from '../parts.ts';
-import { table } from '../table.ts';
+import type { CliDependencies } from '../parts.ts';
+import { formatTable } from '../table.ts';
 
 /**
  * `bench overhead`: what change capture costs writers. First each variant runs under one load with every check on; then the load and each
@@ -32,41 +32,41 @@ const RUN_US = US_PER_S;
 /** The p99 overhead that the real system claims (rfcs: text/0083-rawkv-change-data-capture.md). */
 const CLAIM_PERCENT = 3;
 
-type Row = Compared & { readonly build: Build };
+type Row = MetricsWithRatios & { readonly build: CaptureVariant };
 
 export async function benchOverhead(
   seeds: number,
   json: boolean,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
 ): Promise<Result<number>> {
   const rows: Row[] = [];
-  for (const build of BUILDS) {
-    const runs: Figures[] = [];
+  for (const build of CAPTURE_VARIANTS) {
+    const runs: OverheadMetrics[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
-      io.err(`measuring ${BUILD_WORDS[build]}, seed ${seed} of ${seeds} …\n`);
-      const scenario = overheadScenario({ build, threads: THREADS }, seed, RUN_US);
-      const report = await drive(scenario, parts, io, { progress: false });
+      io.err(`measuring ${VARIANT_LABELS[build]}, seed ${seed} of ${seeds} …\n`);
+      const scenario = overheadScenario({ build, threads: CLIENT_THREADS }, seed, RUN_US);
+      const report = await runScenario(scenario, parts, io, { progress: false });
       if (!report.ok) return report;
-      if (!report.value.ok) return fail(`${BUILD_WORDS[build]}, seed ${seed}: a check was violated`);
+      if (!report.value.ok) return fail(`${VARIANT_LABELS[build]}, seed ${seed}: a check was violated`);
       runs.push(figuresOf(report.value));
     }
-    const figures = medians(runs);
-    rows.push({ build, ...compared(figures, rows[0] ?? figures) });
+    const figures = medianMetrics(runs);
+    rows.push({ build, ...compareWithBaseline(figures, rows[0] ?? figures) });
   }
   const sweeps = overheadSweeps(seeds, io, parts);
   if (!sweeps.ok) return sweeps;
   if (json) {
-    const goals = { goalPercent: GOAL_PERCENT, claimPercent: CLAIM_PERCENT };
+    const goals = { goalPercent: OVERHEAD_GOAL_PERCENT, claimPercent: CLAIM_PERCENT };
     await io.out(`${JSON.stringify({ seeds, ...goals, rows, sweeps: sweeps.value })}\n`);
     return ok(0);
   }
   const sections = [
     figuresTable(
       'YCSB A',
-      rows.map((row) => [BUILD_WORDS[row.build], row]),
+      rows.map((row) => [VARIANT_LABELS[row.build], row]),
     ),
-    `medians of ${seeds} seeds; ${THREADS} threads, ${RUN_US / US_PER_S} s of simulated time`,
+    `medians of ${seeds} seeds; ${CLIENT_THREADS} threads, ${RUN_US / US_PER_S} s of simulated time`,
     rows
       .filter((row) => row.build !== 'off')
       .map(verdict)
@@ -87,7 +87,7 @@ const WHY =
   'and never waits for PD: a hybrid clock stands in for a TiKV without timestamps.\n' +
   'The sweeps are short runs without checks, each against capture off with as many threads; their p99 varies by a few percent between seeds.';
 
-function figuresTable(title: string, rows: readonly (readonly [string, Compared])[]): string {
+function figuresTable(title: string, rows: readonly (readonly [string, MetricsWithRatios])[]): string {
   const head = [title, 'operations/s', 'write p50', 'write p99', 'before propose p50', 'p99'];
   const lines = rows.map(([name, row]) => [
     name,
@@ -95,15 +95,18 @@ function figuresTable(title: string, rows: readonly (readonly [string, Compared]
     ...[row.p50Ms, row.p99Ms, row.beforeProposeMs, row.beforeProposeP99Ms].map((ms) => `${ms.toFixed(3)} ms`),
     ...[row.throughputRatio, row.p50Ratio, row.p99Ratio].map((ratio) => ratio.toFixed(3)),
   ]);
-  return table([[...head, 'throughput ratio', 'p50 ratio', 'p99 ratio'], ...lines], [1, 2, 3, 4, 5, 6, 7, 8]);
+  return formatTable(
+    [[...head, 'throughput ratio', 'p50 ratio', 'p99 ratio'], ...lines],
+    [1, 2, 3, 4, 5, 6, 7, 8],
+  );
 }
 
 export function sweepText({ build, varies, points, crossing }: Sweep): string {
   const isLoad = varies === 'threads';
   const amount = (value: number): string => `${value} ${isLoad ? 'threads' : 'µs'}`;
   const title = isLoad
-    ? `${BUILD_WORDS[build]}, by load`
-    : `${BUILD_WORDS[build]}, by store.${varies} (modelled: ${amount(SETTINGS.store[varies].real)}), with ${THREADS} threads`;
+    ? `${VARIANT_LABELS[build]}, by load`
+    : `${VARIANT_LABELS[build]}, by store.${varies} (modelled: ${amount(SETTINGS.store[varies].real)}), with ${CLIENT_THREADS} threads`;
   return `${title}: the cost ${crossingText(crossing, points, amount)}\n${figuresTable(
     '',
     points.map((point) => [amount(point.value), point]),
@@ -115,16 +118,18 @@ function crossingText(
   points: Sweep['points'],
   amount: (value: number) => string,
 ): string {
-  if (crossing === null) return `stays below ${GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`;
-  if (crossing.within === null) return `is above ${GOAL_PERCENT} % from ${amount(crossing.beyond)} on`;
-  return `crosses ${GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
+  if (crossing === null)
+    return `stays below ${OVERHEAD_GOAL_PERCENT} % up to ${amount(points.at(-1)?.value ?? 0)}`;
+  if (crossing.within === null)
+    return `is above ${OVERHEAD_GOAL_PERCENT} % from ${amount(crossing.beyond)} on`;
+  return `crosses ${OVERHEAD_GOAL_PERCENT} % between ${crossing.within} and ${amount(crossing.beyond)}`;
 }
 
 function verdict(row: Row): string {
   const slower = (row.p99Ratio - 1) * 100;
   return (
-    `${BUILD_WORDS[row.build]}: p99 ${signed(slower)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
-    `${costPercent(row) < GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${GOAL_PERCENT} % regression, ` +
+    `${VARIANT_LABELS[row.build]}: p99 ${signed(slower)} %, throughput ${signed((row.throughputRatio - 1) * 100)} %: ` +
+    `${overheadPercent(row) < OVERHEAD_GOAL_PERCENT ? 'within' : 'NOT within'} the prototype's goal of less than ${OVERHEAD_GOAL_PERCENT} % regression, ` +
     `p99 ${slower < CLAIM_PERCENT ? 'within' : 'NOT within'} the ${CLAIM_PERCENT} % that the shipped system claims`
   );
 }
@@ -133,7 +138,7 @@ function signed(percent: number): string {
   return `${percent < 0 ? '−' : '+'}${Math.abs(percent).toFixed(2)}`;
 }
 
-function figuresOf({ throughput, latency: { write, prePropose } }: Report): Figures {
+function figuresOf({ throughput, latency: { write, prePropose } }: Report): OverheadMetrics {
   return {
     opsPerS: throughput?.opsPerS ?? NaN,
     p50Ms: write?.p50Ms ?? NaN,

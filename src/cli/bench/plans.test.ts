@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
-import { agreementOf, isInRange, isWithinATenth } from './plans.ts';
+import { measurePlanAccuracy, areMovesInPlannedRange, areMovesWithinATenth } from './plans.ts';
 
 /**
  * Compares plans with their rehearsals, whose simulated PD shares only the fitting of replicas to rules with the planner. The seed chooses
@@ -18,9 +18,9 @@ test.each([
   [50, 25],
   [10, 8],
 ])('the rehearsal of %i Regions (seed %i) does what its plan says @full', (regions, seed) => {
-  const found = agreementOf(regions, seed);
+  const found = measurePlanAccuracy(regions, seed);
   expect(found).toMatchObject({ state: 'done', unforeseen: 0 });
-  expect(isWithinATenth(found) || isInRange(found), JSON.stringify(found)).toBe(true);
+  expect(areMovesWithinATenth(found) || areMovesInPlannedRange(found), JSON.stringify(found)).toBe(true);
   expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
   expect(found.tookS).toBeLessThan(2 * found.leastS + 20);
 });
@@ -28,7 +28,7 @@ test.each([
 test.each(partOf([54, 55, 56, 58]))(
   'on sick and unequal stores the bounds of a plan hold (seed %i) @full',
   (seed) => {
-    const found = agreementOf(30, seed, true);
+    const found = measurePlanAccuracy(30, seed, true);
     expect(found).toMatchObject({ state: found.expected, unforeseen: 0 });
     expect(found.tookS).toBeGreaterThanOrEqual(found.leastS);
     expect(found.ofMostTraffic ?? 0).toBeLessThanOrEqual(1);
@@ -36,7 +36,7 @@ test.each(partOf([54, 55, 56, 58]))(
 );
 
 test('PD copies no replica while it waits to remove surplus ones', () => {
-  expect(agreementOf(200, 78, true)).toMatchObject({
+  expect(measurePlanAccuracy(200, 78, true)).toMatchObject({
     change: 'replicas 1',
     planned: 400,
     rehearsed: 400,

@@ -26,7 +26,7 @@ const UNEVEN_SIZES = [30, 100, 200].flatMap((size) => Array.from({ length: 9 }, 
 /** The allowance for what the rehearsal's clients have written, which snapshots also carry and no plan counts. */
 const OWN_WRITES_MIB = 1;
 
-export interface Agreement {
+export interface PlanAccuracy {
   readonly change: string;
   readonly state: string;
   /** The state in which the plan expects its rehearsal to end. */
@@ -44,7 +44,7 @@ export interface Agreement {
 }
 
 /** Plans a random change to a random cluster, runs its rehearsal, and returns how the two compare. */
-export function agreementOf(regions: number, seed: number, isUneven = false): Agreement {
+export function measurePlanAccuracy(regions: number, seed: number, isUneven = false): PlanAccuracy {
   const { text, plan: change } = randomChange(regions, seed, isUneven);
   const imported = importCluster([readText('random', text)]);
   const plan = planOf(imported, change);
@@ -108,11 +108,11 @@ function crowdedIn({ regions, peers, stores }: Frame, zone: string): number {
   });
 }
 
-export function isWithinATenth({ planned, rehearsed }: Agreement): boolean {
+export function areMovesWithinATenth({ planned, rehearsed }: PlanAccuracy): boolean {
   return Math.abs(planned - rehearsed) <= planned / 10;
 }
 
-export function isInRange({ range, rehearsed }: Agreement): boolean {
+export function areMovesInPlannedRange({ range, rehearsed }: PlanAccuracy): boolean {
   return rehearsed >= range[0] && rehearsed <= range[1];
 }
 
@@ -120,14 +120,14 @@ export function isInRange({ range, rehearsed }: Agreement): boolean {
 export function benchPlans(io: Io): readonly BenchFigure[] {
   const all = [...SIZES, ...UNEVEN_SIZES].map((regions, seed) => {
     const isUneven = seed >= SIZES.length;
-    const found = agreementOf(regions, seed, isUneven);
+    const found = measurePlanAccuracy(regions, seed, isUneven);
     const { change, state, planned, range, rehearsed, leastS, tookS, unforeseen, ofMostTraffic } = found;
     io.err(
       `${regions} Regions${isUneven ? ' on unequal stores' : ''}, ${change}: ${state}, ${rehearsed} of ${planned} (${range.join(' to ')}) in ${tookS.toFixed(0)} s of at least ${leastS.toFixed(0)} s, ${unforeseen} less isolated${ofMostTraffic === null ? '' : `, ${Math.ceil(100 * ofMostTraffic)} % of the most traffic`}\n`,
     );
     return found;
   });
-  const count = (name: string, holds: (each: Agreement) => boolean): BenchFigure => ({
+  const count = (name: string, holds: (each: PlanAccuracy) => boolean): BenchFigure => ({
     name: `plans: ${name}, of ${all.length}`,
     value: all.filter(holds).length,
     unit: '',
@@ -135,8 +135,11 @@ export function benchPlans(io: Io): readonly BenchFigure[] {
   return [
     count('rehearsals that finish', ({ state }) => state === 'done'),
     count('finish or stall as planned', ({ state, expected }) => state === expected),
-    count('the same moves within a tenth', isWithinATenth),
-    count('within a tenth, or in the plan’s range', (each) => isWithinATenth(each) || isInRange(each)),
+    count('the same moves within a tenth', areMovesWithinATenth),
+    count(
+      'within a tenth, or in the plan’s range',
+      (each) => areMovesWithinATenth(each) || areMovesInPlannedRange(each),
+    ),
     count('quicker than the least time', ({ leastS, tookS }) => tookS < leastS),
     count('more between zones than "up to"', ({ ofMostTraffic }) => (ofMostTraffic ?? 0) > 1),
     count('less isolated than planned', ({ unforeseen }) => unforeseen > 0),

@@ -2,8 +2,8 @@ import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
-import { atOnce, Drill } from '../../engine/index.ts';
-import type { DataLoss, DrillWay } from '../../model/drill.ts';
+import { runToCompletion, Drill } from '../../engine/index.ts';
+import type { DataLoss, DrillMethod } from '../../model/drill.ts';
 import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -14,7 +14,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { DEFAULT_BANK } from '../../scenario/workloads/bank.ts';
 import type { Io } from '../io.ts';
 import { median } from './stats.ts';
-import { table } from '../table.ts';
+import { formatTable } from '../table.ts';
 
 const INSTANTS = 100;
 /** Disasters happen between this time and `TO_US`: two syncpoint intervals, after the first syncpoint. */
@@ -27,7 +27,7 @@ interface Setup {
   readonly name: string;
   readonly redo: boolean;
   readonly commands: readonly ScenarioCommand[];
-  readonly ways: readonly (readonly [way: DrillWay, mode?: UndoMode])[];
+  readonly ways: readonly (readonly [way: DrillMethod, mode?: UndoMode])[];
 }
 
 const SETUPS: readonly Setup[] = [
@@ -111,7 +111,7 @@ export async function benchRecovery(json: boolean, io: Io): Promise<Result<numbe
   await io.out(
     json
       ? `${JSON.stringify({ instants: INSTANTS, rows })}\n`
-      : `${table(lines, [2, 3, 4, 5, 6, 7, 8, 9, 10])}\nmedian and worst of ${INSTANTS} disasters, in simulated time; each recovery begins at once; ${violated} violated a check\n`,
+      : `${formatTable(lines, [2, 3, 4, 5, 6, 7, 8, 9, 10])}\nmedian and worst of ${INSTANTS} disasters, in simulated time; each recovery begins at once; ${violated} violated a check\n`,
   );
   return ok(violated === 0 ? 0 : 1);
 }
@@ -123,7 +123,9 @@ export function measureRecovery(
 ): Result<readonly RecoveryRow[]> {
   const drill = Drill.of(scenario);
   if (!drill.ok) return drill;
-  const played = instants.map((at) => ways.map(([way, mode]) => atOnce(drill.value.rehearse(at, way, mode))));
+  const played = instants.map((at) =>
+    ways.map(([way, mode]) => runToCompletion(drill.value.rehearse(at, way, mode))),
+  );
   return ok(
     ways.map((way, i) => {
       const own = played.flatMap((each) => each[i] ?? []);

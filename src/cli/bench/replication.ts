@@ -6,10 +6,10 @@ import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
-import { drive } from '../drive.ts';
+import { runScenario } from '../drive.ts';
 import type { Io } from '../io.ts';
-import type { Parts } from '../parts.ts';
-import { table } from '../table.ts';
+import type { CliDependencies } from '../parts.ts';
+import { formatTable } from '../table.ts';
 
 /**
  * `bench replication`: what follower replication saves and costs. The same writes run with the leader serving every replica, and with one
@@ -125,7 +125,11 @@ export function compareModes(placement: Placement, valueBytes: number, before: R
   };
 }
 
-export async function benchReplication(json: boolean, io: Io, parts: Parts): Promise<Result<number>> {
+export async function benchReplication(
+  json: boolean,
+  io: Io,
+  parts: CliDependencies,
+): Promise<Result<number>> {
   const standard = PLACEMENTS[STANDARD_PLACEMENT] as Placement;
   const wanted: readonly { placement: Placement; valueBytes: number; mode?: Mode }[] = [
     ...PLACEMENTS.map((placement) => ({ placement, valueBytes: STANDARD_SIZE as number })),
@@ -140,7 +144,7 @@ export async function benchReplication(json: boolean, io: Io, parts: Parts): Pro
     io.err(`measuring ${placement.name}, ${valueBytes} B, ${other} …\n`);
     const reports: Report[] = [];
     for (const mode of ['leader', other] as const) {
-      const report = await drive(placementScenario(placement, mode, valueBytes, 1), parts, io, {
+      const report = await runScenario(placementScenario(placement, mode, valueBytes, 1), parts, io, {
         progress: false,
       });
       if (!report.ok) return report;
@@ -177,7 +181,7 @@ export async function benchReplication(json: boolean, io: Io, parts: Parts): Pro
     `× ${row.writeP99Ratio.toFixed(3)}`,
     `${row.targetLagBeforeMs.toFixed(2)} → ${row.targetLagMs.toFixed(2)} ms`,
   ]);
-  await io.out(`${table([head, ...lines], [2, 3, 4, 5, 6, 7, 8, 9])}\n\n${NOTES}\n`);
+  await io.out(`${formatTable([head, ...lines], [2, 3, 4, 5, 6, 7, 8, 9])}\n\n${NOTES}\n`);
   return ok(0);
 }
 

@@ -6,9 +6,9 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { KEYS_LOADED_US, keysBench, regionsBench, tablesBench, transactionBench } from './scenarios.ts';
 import type { Io } from '../io.ts';
 import { collectGarbage } from '../memory.ts';
-import type { Parts } from '../parts.ts';
+import type { CliDependencies } from '../parts.ts';
 import { median } from './stats.ts';
-import { table } from '../table.ts';
+import { formatTable } from '../table.ts';
 import { cpuMs } from '../tasks.ts';
 
 /** When measuring starts by default. By then every Region has its leader, and the clients have cached their routes. */
@@ -44,7 +44,8 @@ export const benchTransactions = scaleBench(() => [
 ]);
 
 function scaleBench(cases: () => readonly [Case, ...Case[]]) {
-  return (json: boolean, io: Io, parts: Parts, runs: number) => compared(cases(), json, io, parts, runs);
+  return (json: boolean, io: Io, parts: CliDependencies, runs: number) =>
+    compared(cases(), json, io, parts, runs);
 }
 
 /** Measures the CPU time of each case, and prints a table that compares each with the one before. */
@@ -52,7 +53,7 @@ async function compared(
   cases: readonly [Case, ...Case[]],
   json: boolean,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
   runs: number,
 ): Promise<Result<number>> {
   // Keep one engine alive. Otherwise V8 would collect the shapes of its classes, and with them all compiled code, so no round would be
@@ -81,12 +82,12 @@ async function compared(
   await io.out(
     json
       ? `${JSON.stringify({ runs, rows })}\n`
-      : `${table([head, ...cells], [1, 2])}\nmedians of ${runs} rounds\n`,
+      : `${formatTable([head, ...cells], [1, 2])}\nmedians of ${runs} rounds\n`,
   );
   return ok(0);
 }
 
-function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: Parts): number {
+function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: CliDependencies): number {
   // Collect the previous run's garbage first, so that it is not measured.
   collectGarbage();
   const engine = playedTo(fromUs, scenario, parts);
@@ -95,7 +96,7 @@ function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: Parts): numbe
   return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - fromUs);
 }
 
-function playedTo(at: number, scenario: ScenarioDoc, parts: Parts) {
+function playedTo(at: number, scenario: ScenarioDoc, parts: CliDependencies) {
   const built = parts.createEngine(scenario, { history: false });
   const engine = must(built.ok ? built.value : null, 'an engine');
   engine.advance(at);

@@ -2,12 +2,18 @@ import { importCluster } from '../../dump/cluster.ts';
 import { regionText, rowKey, storeText } from '../../dump/compose.ts';
 import { simulationOf } from '../../dump/document/index.ts';
 import { readText } from '../../dump/read/text.ts';
-import { planBy } from '../../headless/inspect.ts';
+import { parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { begin, commit, idleBank, intoMysql, seconds } from '../../scenario/library/pessimistic-parts.ts';
+import {
+  begin,
+  commit,
+  idleBank,
+  clusterWithMysqlSink,
+  seconds,
+} from '../../scenario/library/pessimistic-parts.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
@@ -36,7 +42,7 @@ export function rehearsalBench(): ScenarioDoc {
   const imported = importCluster([
     readText('bench', storeText({ stores, regions }) + regionText({ regions })),
   ]);
-  const plan = planBy(imported, 'remove 1', 'plan');
+  const plan = parsePlanOption(imported, 'remove 1', 'plan');
   if (!plan.ok) throw new AssertionError(plan.error);
   const { scenario } = simulationOf(imported, { plan: plan.value });
   return { ...must(scenario, 'a rehearsal'), untilUs: 12 * US_PER_S };
@@ -51,12 +57,12 @@ export function largeBench(): ScenarioDoc {
     cluster: {
       azs: THREE_ZONES,
       stores: Array.from({ length: 9 }, (_, i) => ({ az: `az-${(i % 3) + 1}` })),
-      splitKeys: evenKeys(100),
+      splitKeys: evenSplitKeys(100),
       captures: [{ az: 'az-1' }, { az: 'az-2' }],
       recovery: { stores: 3, replicas: 1, az: 'az-3' },
       changefeeds: [{ ...DEFAULT_CHANGEFEED, id: 'cf-1', spans: 4 }],
     },
-    config: WATCHABLE_CONFIG,
+    config: FAST_TIMERS_CONFIG,
     workload: [
       {
         ...DEFAULT_MIXED,
@@ -80,7 +86,7 @@ export function regionsBench(regions: number): ScenarioDoc {
     ...large,
     cluster: {
       ...large.cluster,
-      splitKeys: evenKeys(regions),
+      splitKeys: evenSplitKeys(regions),
       captures: [],
       recovery: null,
       changefeeds: [],
@@ -97,8 +103,8 @@ export function writesBench(): ScenarioDoc {
     id: 'bench-writes',
     title: 'Writes at three replicas',
     shows: '',
-    cluster: { azs: THREE_ZONES, splitKeys: evenKeys(8) },
-    config: WATCHABLE_CONFIG,
+    cluster: { azs: THREE_ZONES, splitKeys: evenSplitKeys(8) },
+    config: FAST_TIMERS_CONFIG,
     workload: [{ ...DEFAULT_COUNTER, kind: 'counter', id: 'load', threads: 100, keys: 200, readBack: false }],
     untilUs: 60 * US_PER_S,
     stopWhenDrained: true,
@@ -106,7 +112,7 @@ export function writesBench(): ScenarioDoc {
 }
 
 /** Returns `n − 1` split keys that cut the alphabet into `n` nearly equal parts. They have two letters, or three if two are too few. */
-export function evenKeys(n: number): string[] {
+export function evenSplitKeys(n: number): string[] {
   const keys: string[] = [];
   for (let i = 1; i < n; i++) {
     const letters = (n > 26 * 26 ? [26, 26 * 26, 26 * 26 * 26] : [26, 26 * 26]).map(
@@ -193,8 +199,8 @@ export function transactionBench(rows: number): ScenarioDoc {
     title: `A transaction of ${rows} rows`,
     shows: '',
     untilUs: seconds(5),
-    config: WATCHABLE_CONFIG,
-    cluster: intoMysql([]),
+    config: FAST_TIMERS_CONFIG,
+    cluster: clusterWithMysqlSink([]),
     workload: [idleBank('bank', 0, 1_000)],
     commands: rows === 0 ? [] : [begin(3.1, 'a'), update, commit(3.1, 'a')],
   });

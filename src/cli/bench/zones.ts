@@ -6,8 +6,8 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { keyAt } from '../../scenario/library/many-regions.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import type { Io } from '../io.ts';
-import type { HeadlessEngine, Parts } from '../parts.ts';
-import { table } from '../table.ts';
+import type { HeadlessEngine, CliDependencies } from '../parts.ts';
+import { formatTable } from '../table.ts';
 
 /**
  * `bench zones`: compares two proposed places for a store's knowledge of zones, one table per store or one in each peer. Measures what each
@@ -103,7 +103,11 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
 }
 
 /** Measures one place for the table of zones (`home`), in a cluster of this many Regions. */
-export function measureZones(home: Home, regions: number, parts: Pick<Parts, 'createEngine'>): Result<Row> {
+export function measureZones(
+  home: Home,
+  regions: number,
+  parts: Pick<CliDependencies, 'createEngine'>,
+): Result<Row> {
   const built = parts.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
   if (!built.ok) return built;
   const engine = built.value;
@@ -128,7 +132,7 @@ export function measureZones(home: Home, regions: number, parts: Pick<Parts, 'cr
   });
 }
 
-export async function benchZones(json: boolean, io: Io, parts: Parts): Promise<Result<number>> {
+export async function benchZones(json: boolean, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const rows: Row[] = [];
   for (const regions of SIZES)
     for (const home of HOMES) {
@@ -157,7 +161,7 @@ export async function benchZones(json: boolean, io: Io, parts: Parts): Promise<R
     `${row.afterSplitS.toFixed(1)} s`,
     `${row.afterMergeS.toFixed(1)} s`,
   ]);
-  await io.out(`${table([head, ...lines], [0, 2, 3, 4, 5])}\n\n${NOTES}\n`);
+  await io.out(`${formatTable([head, ...lines], [0, 2, 3, 4, 5])}\n\n${NOTES}\n`);
   return ok(0);
 }
 

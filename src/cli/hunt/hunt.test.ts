@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import type { HuntAnswer, HuntJob } from '../../hunt/index.ts';
 import type { HuntReport } from './report.ts';
-import { Pool } from '../pool.ts';
+import { HuntThreadPool } from '../pool.ts';
 import { cli } from '../testing.ts';
 import { Rng } from '../../base/rng.ts';
 
@@ -84,7 +84,7 @@ test.each([
 test('a pool keeps its threads, and an answer that is no longer wanted reaches nobody', async () => {
   const pending: ((answer: HuntAnswer) => void)[] = [];
   let started = 0;
-  const pool = new Pool(() => {
+  const pool = new HuntThreadPool(() => {
     started++;
     return {
       run: () => new Promise<HuntAnswer>((resolve) => pending.push(resolve)),

@@ -1,28 +1,28 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { HuntPlan, HuntState } from '../../hunt/index.ts';
-import { DEFAULT_PLAN, hunt, rulesOf } from '../../hunt/index.ts';
+import { DEFAULT_PLAN, hunt, disabledRulesOf } from '../../hunt/index.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import { conditionOf } from '../../model/condition.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { WHY } from '../../scenario/link/viewpoint.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
 import { baseOf } from '../../headless/link-base.ts';
-import { type Args, type FlagSpec, flagWords, withoutFlag } from '../args.ts';
-import type { Command } from '../command.ts';
+import { type Args, type FlagsByName, flagsToArgv, withoutFlag } from '../args.ts';
+import type { CliCommand } from '../command.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
 import { readLink } from '../link.ts';
 import { huntReport, huntText } from './report.ts';
 import type { Io } from '../io.ts';
-import type { Parts } from '../parts.ts';
-import { Pool } from '../pool.ts';
-import { JOB_FLAGS, printJob, wantsJob } from '../print-job.ts';
+import type { CliDependencies } from '../parts.ts';
+import { HuntThreadPool } from '../pool.ts';
+import { SCHEDULER_FLAGS, printJob, wantsSchedulerJob } from '../print-job.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { readJobs, readShard } from '../seeds.ts';
-import { loadSource, SCENARIO_FLAGS } from '../source.ts';
+import { loadScenario, SCENARIO_FLAGS } from '../source.ts';
 
 /** The flags of `hunt` that change a scenario, and so require one. */
-const CHANGES: FlagSpec = {
+const CHANGES: FlagsByName = {
   '--timers': SCENARIO_FLAGS['--timers'],
   '--until': SCENARIO_FLAGS['--until'],
   '--set': SCENARIO_FLAGS['--set'],
@@ -31,7 +31,7 @@ const CHANGES: FlagSpec = {
 };
 
 /** The flags that `hunt` and `bench hunt` share. */
-export const SEARCH_FLAGS: FlagSpec = {
+export const SEARCH_FLAGS: FlagsByName = {
   '--seed': { value: 'N', about: `Choose the series of trials (default: ${DEFAULT_PLAN.seed}).` },
   '--budget': {
     value: 'EVENTS',
@@ -40,7 +40,7 @@ export const SEARCH_FLAGS: FlagSpec = {
   '--jobs': JOBS_FLAG,
 };
 
-export const HUNT: Command = {
+export const HUNT_COMMAND: CliCommand = {
   name: 'hunt',
   summary: 'Search for a run that fails, and shrink it.',
   details:
@@ -81,26 +81,26 @@ export const HUNT: Command = {
     '--base': BASE_FLAG,
     '--json': JSON_FLAG,
     '--progress': PROGRESS_FLAG,
-    ...JOB_FLAGS,
+    ...SCHEDULER_FLAGS,
   },
   example: 'hunt --off R-VOTE-LOG-CHECK --futures',
   run: huntCommand,
 };
 
 /** Searches for a run that fails, and prints the few commands that reproduce the failure. */
-async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobs(args.value('--jobs'), wantsJob(args) ? 1 : parts.cpus);
+  const jobs = readJobs(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : parts.cpus);
   if (!jobs.ok) return jobs;
 
   const cpu = readCpu(args);
   if (!cpu.ok) return cpu;
-  if (wantsJob(args)) {
-    const rules = rulesOf(plan.value);
+  if (wantsSchedulerJob(args)) {
+    const rules = disabledRulesOf(plan.value);
     if (!rules.ok) return rules;
     const off = plan.value.off.flatMap((rule) => ['--off', rule]);
-    const flags = flagWords(args, [
+    const flags = flagsToArgv(args, [
       '--goal',
       '--seed',
       '--budget',
@@ -130,7 +130,7 @@ async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<num
     limitS === null ? tried.events / plan.value.budget : cpuS() / limitS;
   const progress = new ProgressLine(io, io.errIsTerminal || args.has('--progress'));
   const stop = new AbortController();
-  const pool = new Pool(parts.startThread, jobs.value, stop.signal);
+  const pool = new HuntThreadPool(parts.startThread, jobs.value, stop.signal);
   let interrupted = 0;
   const release = io.onInterrupt?.((code) => {
     interrupted = code;
@@ -166,7 +166,7 @@ function progressText({ phase, tried, shrunk, harm, futures }: HuntState, spent:
 }
 
 async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
-  const search = readSearch(args);
+  const search = readSearchFlags(args);
   if (!search.ok) return search;
   const from = readWhole(args, '--from', 0, DEFAULT_PLAN.from);
   if (!from.ok) return from;
@@ -197,7 +197,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
 
 async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): Promise<Result<HuntPlan>> {
   // For a hunt, --seed chooses the series of trials, and the scenario keeps its own seed.
-  const source = await loadSource(word, withoutFlag(args, '--seed'), io);
+  const source = await loadScenario(word, withoutFlag(args, '--seed'), io);
   if (!source.ok) return source;
   const { scenario, viewpoint } = source.value;
   const hasChangefeed =
@@ -206,14 +206,14 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
     return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
   const { opens, brokenRule } = viewpoint;
   const off =
-    opens === 'hunt' && brokenRule !== undefined && brokenRule !== WHY
+    opens === 'hunt' && brokenRule !== undefined && brokenRule !== WHY_IT_BROKE
       ? [...new Set([brokenRule, ...plan.off])]
       : plan.off;
   return ok({ ...plan, scenario, off });
 }
 
 /** Returns the default hunt plan with the values of `--seed` and `--budget`. */
-export function readSearch(args: Args): Result<HuntPlan> {
+export function readSearchFlags(args: Args): Result<HuntPlan> {
   const seed = readWhole(args, '--seed', 0, DEFAULT_PLAN.seed);
   if (!seed.ok) return seed;
   const budget = readWhole(args, '--budget', 1, DEFAULT_PLAN.budget);

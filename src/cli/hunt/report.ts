@@ -1,20 +1,28 @@
 import { CHECKS } from '../../checks/index.ts';
 import { storyLeftOut } from '../../hunt/bases.ts';
-import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../../hunt/index.ts';
-import { FUTURES_PER_MOMENT, GOAL_MET, isUnchanged, marksNotReached } from '../../hunt/index.ts';
+import type {
+  FuturesAtMoment,
+  Counts,
+  FailingRun,
+  FailingTrial,
+  Futures,
+  HuntPlan,
+  HuntState,
+} from '../../hunt/index.ts';
+import { FUTURES_PER_MOMENT, GOAL_MET, isUnchangedTrial, marksNotReached } from '../../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { TimersReport } from '../../model/timers.ts';
 import { timersText } from '../../model/timers.ts';
-import { counted } from '../../model/words/amounts.ts';
+import { countWithNoun } from '../../model/words/amounts.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../../scenario/link/address.ts';
 import { RULES } from '../../scenario/rules/index.ts';
-import { grouped, table } from '../table.ts';
-import { SOMETIMES_IDS } from '../../model/sometimes.ts';
+import { groupDigits, formatTable } from '../table.ts';
+import { COVERAGE_POINT_IDS } from '../../model/sometimes.ts';
 
-interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
+interface FailureSummary extends Pick<FailingTrial, 'trial' | 'base' | 'control'> {
   readonly link: string;
   readonly check: string;
   readonly words: string;
@@ -47,11 +55,11 @@ export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'fr
   readonly cpu: number | null;
   readonly scenario: string | null;
   readonly stopped: boolean;
-  readonly found: Found | null;
+  readonly found: FailureSummary | null;
   /** The follow-up hunt for a violation that a client can notice. Null unless a rule is off and nobody would have noticed `found`. */
-  readonly harm: { readonly runs: number; readonly found: Found | null } | null;
+  readonly harm: { readonly runs: number; readonly found: FailureSummary | null } | null;
   readonly futures: Curves | null;
-  readonly unrelated: readonly Found[];
+  readonly unrelated: readonly FailureSummary[];
   readonly tried: HuntState['tried'] & {
     readonly bases: Counts;
     readonly notAtRest: readonly number[];
@@ -98,10 +106,10 @@ export async function huntReport(
 }
 
 async function foundOf(
-  find: Find,
-  { scenario, finding, print, noticed }: Failing,
+  find: FailingTrial,
+  { scenario, finding, print, noticed }: FailingRun,
   address: string,
-): Promise<Found> {
+): Promise<FailureSummary> {
   const link = await writeAddress(runAddress(scenario, { at: finding.seenAt, selection: null }, print));
   return {
     link: link.ok ? `${address}${link.value}` : link.error,
@@ -123,7 +131,7 @@ function textOf({ at, ...action }: ScenarioCommand): string {
 }
 
 function curvesOf({ dropped, kept, inevitable }: Futures): Curves {
-  const failing = ({ fails }: Branching) => fails.filter(Boolean).length;
+  const failing = ({ fails }: FuturesAtMoment) => fails.filter(Boolean).length;
   return {
     each: FUTURES_PER_MOMENT,
     moments: dropped.map((branching) => ({
@@ -161,8 +169,8 @@ export function huntText(report: HuntReport): string {
   ].join('\n');
 }
 
-function leadOf(report: HuntReport, { trial, base, check }: Found): string {
-  if (!isUnchanged(report, trial)) return `Found in trial ${trial}, which starts from ${base}.`;
+function leadOf(report: HuntReport, { trial, base, check }: FailureSummary): string {
+  if (!isUnchangedTrial(report, trial)) return `Found in trial ${trial}, which starts from ${base}.`;
   return `The scenario ${check === GOAL_MET ? 'meets the goal' : 'fails'} as it is; --from 1 searches for other runs.`;
 }
 
@@ -179,18 +187,22 @@ function knownLines(report: HuntReport): readonly string[] {
   ];
 }
 
-function stepLines(lead: string, { commands, commandsBeforeShrinking: before }: Found): readonly string[] {
+function stepLines(
+  lead: string,
+  { commands, commandsBeforeShrinking: before }: FailureSummary,
+): readonly string[] {
   const needs =
     commands.length === 0
       ? 'It takes no command.'
-      : `It takes ${counted(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
+      : `It takes ${countWithNoun(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
   return [`${lead} ${needs}`, ...commands.map((command) => `    ${command}`)];
 }
 
 function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: boolean): readonly string[] {
-  if (found === null && stopped) return [`The hunt for the harm was stopped after ${counted(runs, 'run')}.`];
+  if (found === null && stopped)
+    return [`The hunt for the harm was stopped after ${countWithNoun(runs, 'run')}.`];
   if (found === null)
-    return [`${counted(runs, 'more run')} found no harm that a client or target could notice.`];
+    return [`${countWithNoun(runs, 'more run')} found no harm that a client or target could notice.`];
   return [
     ...stepLines(`The harm shows in trial ${found.trial}.`, found),
     `At ${moment(found.atMs)}, ${found.check} fails: ${found.words}`,
@@ -202,7 +214,7 @@ function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: bo
  * Returns the line that says whether a client could notice the failure. Only a violated check gets one: a goal that is met, or a run that
  * hangs, is no invariant.
  */
-function noticedLines({ check, noticed }: Found): readonly string[] {
+function noticedLines({ check, noticed }: FailureSummary): readonly string[] {
   if (noticed === null || !CHECKS.some(({ id }) => id === check)) return [];
   return noticed.length === 0
     ? ['No client or target noticed: only an internal invariant broke.']
@@ -221,7 +233,7 @@ function curvesText({ moments, each }: Curves): string {
     const justBefore = Math.round((nextMs - atMs) * US_PER_MS) === 1;
     return [justBefore ? `before ${moment(nextMs)}` : moment(atMs), String(dropped), String(kept ?? '')];
   });
-  return table(
+  return formatTable(
     [[`futures of ${each} that fail, from`, 'later commands dropped', 'kept'], ...rows],
     [0, 1, 2],
   );
@@ -234,16 +246,18 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
   const { runs, events, judged, notAtRest, marksNotReached: never } = tried;
   const list = (counts: readonly (readonly [string, number])[]) =>
     counts.map(([name, count]) => `${name} ${count}`).join(', ');
-  const reached = SOMETIMES_IDS.length - never.length;
+  const reached = COVERAGE_POINT_IDS.length - never.length;
   const actions = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
 
   const more =
-    actions.length > ACTIONS_SHOWN ? `, and ${counted(actions.length - ACTIONS_SHOWN, 'other kind')}` : '';
+    actions.length > ACTIONS_SHOWN
+      ? `, and ${countWithNoun(actions.length - ACTIONS_SHOWN, 'other kind')}`
+      : '';
   return [
-    `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events): ${judged} judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached.`,
+    `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
 
     ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${more}`] : []),
-    ...(notAtRest.length > 0 ? [`    did not come to rest: ${counted(notAtRest.length, 'run')}`] : []),
+    ...(notAtRest.length > 0 ? [`    did not come to rest: ${countWithNoun(notAtRest.length, 'run')}`] : []),
     `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
   ];
 }

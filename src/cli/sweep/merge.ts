@@ -6,7 +6,7 @@ import type { Args } from '../args.ts';
 import type { Io } from '../io.ts';
 import { readLargeFiles } from '../large-files.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
-import { firstSeed, seedCount, Totals, WHOLE } from '../../headless/sweep-report.ts';
+import { firstSeed, seedCount, SweepTotals, ALL_SEEDS_SHARD } from '../../headless/sweep-report.ts';
 import { exitCodeOf, failureText, summaryText } from './text.ts';
 
 /**
@@ -22,7 +22,7 @@ interface Piece {
 }
 
 /** `sweep merge`: prints what the whole sweep would, from the reports of its shards. */
-export async function merge(
+export async function mergeShardReports(
   paths: readonly string[],
   args: Args,
   io: Io,
@@ -40,10 +40,17 @@ export async function merge(
   const from = pieces.reduce((least, { report }) => Math.min(least, report.coverage.from), Infinity);
   const problem = foreign(pieces) ?? gapOrOverlap(pieces, from);
   if (problem !== null) return fail(`sweep merge: ${problem}`);
-  const totals = new Totals();
+  const totals = new SweepTotals();
   for (const { report } of pieces) totals.add(report);
   const { report: first } = must(pieces[0], 'a report');
-  const coverage = { ...first.coverage, from, shard: WHOLE, empty: false, complete: true, next: null };
+  const coverage = {
+    ...first.coverage,
+    from,
+    shard: ALL_SEEDS_SHARD,
+    empty: false,
+    complete: true,
+    next: null,
+  };
   const report = totals.report({ ...first, coverage });
   const failures = report.failures.map((failed) => failureText(failed, coverage.options.shrink));
   await io.out(

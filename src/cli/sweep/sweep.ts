@@ -1,28 +1,28 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Trial } from '../../engine/index.ts';
-import { seedCount, Totals } from '../../headless/sweep-report.ts';
+import { seedCount, SweepTotals } from '../../headless/sweep-report.ts';
 import type { Sweep } from '../../headless/sweep.ts';
 import { findingsOf, sweepReport, tasksOf } from '../../headless/sweep.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { baseOf } from '../../headless/link-base.ts';
-import { type Args, type FlagSpec, flagWords } from '../args.ts';
-import type { Command } from '../command.ts';
+import { type Args, type FlagsByName, flagsToArgv } from '../args.ts';
+import type { CliCommand } from '../command.ts';
 import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';
-import { Counter } from '../counter.ts';
+import { ProgressCounter } from '../counter.ts';
 import type { Io } from '../io.ts';
 import { readChecks } from '../judged-by.ts';
-import type { Parts } from '../parts.ts';
+import type { CliDependencies } from '../parts.ts';
 import { readJobs, readSeeds, readShard } from '../seeds.ts';
 import { shellLine } from '../shell.ts';
-import { loadSource, ONE_SCENARIO, SCENARIO_FLAGS } from '../source.ts';
-import { merge } from './merge.ts';
+import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../source.ts';
+import { mergeShardReports } from './merge.ts';
 
 import { exitCodeOf, failureText, summaryText } from './text.ts';
 import { version } from '../version.ts';
-import { JOB_FLAGS, printJob, wantsJob, type Work } from '../print-job.ts';
+import { SCHEDULER_FLAGS, printJob, wantsSchedulerJob, type ShardedWork } from '../print-job.ts';
 
-const SWEEP_FLAGS: FlagSpec = {
+const SWEEP_FLAGS: FlagsByName = {
   ...SCENARIO_FLAGS,
   '--seed': { value: 'N', about: 'Not allowed: a sweep takes --seeds.' },
   '--seeds': { value: 'RANGE', about: 'Run these seeds: a range such as 0..999, or a single one.' },
@@ -42,15 +42,18 @@ const SWEEP_FLAGS: FlagSpec = {
   '--json': { about: 'Print the report as JSON. Failures are also printed on stderr as they are found.' },
   '--strict': STRICT_FLAG,
   '--progress': PROGRESS_FLAG,
-  ...JOB_FLAGS,
+  ...SCHEDULER_FLAGS,
 };
 
-export const SWEEP: Command = {
+export const SWEEP_COMMAND: CliCommand = {
   name: 'sweep',
   summary: 'Run a scenario with many seeds and print each failure as a link.',
   details: '`sweep merge` adds up the reports of all shards, and takes no flags but --json and --strict.',
   usage: ['<scenario> --seeds 0..999', 'merge <file>…'],
-  arguments: { ...ONE_SCENARIO.arguments, '<file>': 'The --json report of a shard; - is standard input.' },
+  arguments: {
+    ...ONE_SCENARIO_USAGE.arguments,
+    '<file>': 'The --json report of a shard; - is standard input.',
+  },
   words: [1, Infinity],
   flags: SWEEP_FLAGS,
   example: 'sweep nemesis-tikv --seeds 0..9 --nemesis --shrink',
@@ -63,7 +66,7 @@ export interface SweepPlan extends Sweep {
 }
 
 /** Runs one scenario with many seeds, and prints each failure as a link that replays it. */
-async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
+async function sweep(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
   const [first, ...rest] = args.positional;
   if (first === 'merge') {
     const flag = Object.keys(SWEEP_FLAGS).find(
@@ -71,10 +74,10 @@ async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> 
     );
     if (flag !== undefined)
       return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
-    return merge(rest, args, io, parts.heapBytes);
+    return mergeShardReports(rest, args, io, parts.heapBytes);
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
-  const printing = wantsJob(args);
+  const printing = wantsSchedulerJob(args);
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
   const plan = await readPlan(args, io, parts, printing ? 1 : parts.cpus);
   if (!plan.ok) return plan;
@@ -88,7 +91,12 @@ async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> 
   }
 }
 
-async function readPlan(args: Args, io: Io, parts: Parts, threads: number): Promise<Result<SweepPlan>> {
+async function readPlan(
+  args: Args,
+  io: Io,
+  parts: CliDependencies,
+  threads: number,
+): Promise<Result<SweepPlan>> {
   const text = args.value('--seeds');
   if (text === null) return fail('sweep: --seeds is missing; expected a range such as 0..999');
   if (args.value('--seed') !== null) return fail('sweep: --seed is for one run; here it is --seeds 0..999');
@@ -101,7 +109,7 @@ async function readPlan(args: Args, io: Io, parts: Parts, threads: number): Prom
   if (!jobs.ok) return jobs;
   const checks = readChecks(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+  const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
   const { scenario } = source.value;
   const options = {
@@ -117,7 +125,7 @@ async function runSweep(
   plan: SweepPlan,
   args: Args,
   io: Io,
-  parts: Parts,
+  parts: CliDependencies,
   stop: AbortSignal | undefined,
 ): Promise<Result<number>> {
   const { from, to, shard, options } = plan;
@@ -127,8 +135,8 @@ async function runSweep(
   const count = seedCount(plan, shard);
   if (count === 0)
     io.err(`note: shard ${shard.index}/${shard.of} is empty: no seed of ${from}..${to} belongs to it\n`);
-  const counter = new Counter(io, io.errIsTerminal || args.has('--progress'), count, 'seeds');
-  const totals = new Totals();
+  const counter = new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), count, 'seeds');
+  const totals = new SweepTotals();
   let problem: string | null = null;
   const onAnswer = async (answer: Result<Trial>) => {
     if (!answer.ok) {
@@ -153,16 +161,16 @@ async function runSweep(
   await io.out(json ? `${JSON.stringify(report)}\n` : summaryText(report));
   if (complete || stop?.aborted !== true) return ok(exitCodeOf(report, args.has('--strict')));
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
-  const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagWords(args, flags)];
+  const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
   const again = shellLine([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
   io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${again}\n`);
   return ok(Number(stop.reason));
 }
 
-function workOf({ scenario, from, to, options, jobs }: SweepPlan, args: Args): Work {
+function workOf({ scenario, from, to, options, jobs }: SweepPlan, args: Args): ShardedWork {
   const flags = [
     ...['--seeds', `${from}..${to}`],
-    ...flagWords(args, ['--nemesis', '--mix', '--shrink', '--strict', '--base', '--progress']),
+    ...flagsToArgv(args, ['--nemesis', '--mix', '--shrink', '--strict', '--base', '--progress']),
     ...(options.checks === null ? [] : ['--checks', options.checks.join(',')]),
   ];
   return { command: 'sweep', scenario, flags, shardsMax: to - from + 1, threads: jobs };

@@ -1,4 +1,4 @@
-import type { FailedSeed, Findings, Seeded, SweepReport } from '../../headless/sweep-report.ts';
+import type { FailedSeed, SweepFindings, Seeded, SweepReport } from '../../headless/sweep-report.ts';
 import { provesNothing, seedCount } from '../../headless/sweep-report.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { caveatLines } from '../../model/report.ts';
@@ -69,7 +69,7 @@ function seedsIn(list: readonly Seeded<object>[]): number[] {
   return [...new Set(list.map(({ seed }) => seed))].sort((a, b) => a - b);
 }
 
-function warningLines({ damage, notJudged }: Findings): string {
+function warningLines({ damage, notJudged }: SweepFindings): string {
   const warned = seedsIn([...damage, ...notJudged]);
   const lines = warned.slice(0, WARNED_SHOWN_MAX).flatMap((seed) => {
     const isOwn = (each: Seeded<object>) => each.seed === seed;
@@ -82,7 +82,7 @@ function warningLines({ damage, notJudged }: Findings): string {
 }
 
 /** Lists the commands that were impossible on some seeds. Such a seed may be clean only because it never reached what the story is about. */
-function refusedLines({ refused }: Findings): string {
+function refusedLines({ refused }: SweepFindings): string {
   return [...new Set(refused.map(({ command }) => command))]
     .map((step) => {
       const seeds = seedsIn(refused.filter(({ command }) => command === step));

@@ -1,17 +1,17 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import type { Outage } from '../questions/fact.ts';
-import type { Words } from '../words/index.ts';
-import { UNTOUCHED_US } from './config.ts';
-import type { Group } from './reduce.ts';
+import type { SentenceCatalogue } from '../words/index.ts';
+import { FIRST_PD_ROUND_US } from './config.ts';
+import type { RegionGroup } from './reduce.ts';
 import { hasMajority } from '../voting.ts';
 
 /** Returns the captions of an imported cluster's run. The captions relate the simulated Regions to the real ones, which have other ids. */
 export function beatsOf(
   imported: ImportedCluster,
-  groups: readonly Group[],
+  groups: readonly RegionGroup[],
   groupSize: number,
-  words: Words,
+  words: SentenceCatalogue,
   outage?: Outage,
   rehearsal?: ScenarioDoc['rehearsal'],
 ) {
@@ -23,15 +23,15 @@ export function beatsOf(
   if (outage === undefined) return [start];
   return [
     start,
-    { id: 'outage', on: { at: UNTOUCHED_US }, caption: outageCaption(imported, groups, words, outage) },
+    { id: 'outage', on: { at: FIRST_PD_ROUND_US }, caption: outageCaption(imported, groups, words, outage) },
   ];
 }
 
 function startCaption(
   imported: ImportedCluster,
-  groups: readonly Group[],
+  groups: readonly RegionGroup[],
   groupSize: number,
-  words: Words,
+  words: SentenceCatalogue,
   rehearsal: ScenarioDoc['rehearsal'],
 ): string {
   if (rehearsal !== undefined) return words['story.rehearsal'](rehearsal.replicas, rehearsal.speedup);
@@ -43,8 +43,8 @@ function startCaption(
 
 function outageCaption(
   imported: ImportedCluster,
-  groups: readonly Group[],
-  words: Words,
+  groups: readonly RegionGroup[],
+  words: SentenceCatalogue,
   outage: Outage,
 ): string {
   // In the simulation, replicas on live stores respond, and joint consensus changes are complete.

@@ -1,5 +1,5 @@
 import { isRecordKey } from '../../model/record-key.ts';
-import { decoded, printable, tableKey, tableOf } from '../keys.ts';
+import { decodeHexKey, printableText, tableKey, tableOf } from '../keys.ts';
 
 /**
  * Converts Region boundaries to the keys of a scenario: printable, short, in the same order, and in the same tables (`tableOfBoundary`).
@@ -13,7 +13,7 @@ const SYSTEM_TABLES = 100_000_000_000_000;
 const padded = (value: number, most: number): string => String(value).padStart(String(most).length, '0');
 
 /** Returns anonymous keys that keep only the rank of each key and of its table. */
-export function numberedKeys(keys: readonly string[]): string[] {
+export function anonymizedKeys(keys: readonly string[]): string[] {
   let tables = 0;
   return keys.map((key, i) => {
     const table = tableOf(key);
@@ -24,8 +24,8 @@ export function numberedKeys(keys: readonly string[]): string[] {
 }
 
 /** Returns the keys in the most readable spelling that keeps their order; null if no spelling does. */
-export function spelledKeys(keys: readonly string[]): string[] | null {
-  const userKeys = withoutCommonKeyspace(keys.map(decoded));
+export function readableKeys(keys: readonly string[]): string[] | null {
+  const userKeys = withoutCommonKeyspace(keys.map(decodeHexKey));
   const hasTables = keys.some((key) => tableOf(key) !== '');
   const spellings = [
     spelled(userKeys, true),
@@ -49,7 +49,7 @@ export function spelledKeys(keys: readonly string[]): string[] | null {
  * such as `report`.
  */
 function keyspaceOf(userKey: string): string {
-  return /^7[28].{6}/.test(userKey) && printable(userKey.slice(2, 8)) === null ? userKey.slice(0, 8) : '';
+  return /^7[28].{6}/.test(userKey) && printableText(userKey.slice(2, 8)) === null ? userKey.slice(0, 8) : '';
 }
 
 function withoutCommonKeyspace(userKeys: string[]): string[] {
@@ -64,10 +64,10 @@ function spelled(userKeys: readonly string[], decimalRows: boolean): string[] {
   const lastTable = Math.max(0, ...inTables.map(({ table }) => (table < SYSTEM_TABLES ? table : 0)));
   const lastRow = Math.max(0, ...inTables.map(({ row }) => row ?? 0));
   const letters = (hex: string): string =>
-    printable(hex) ?? [printable(hex.slice(0, 2)) ?? '', hex].filter(Boolean).join(':');
+    printableText(hex) ?? [printableText(hex.slice(0, 2)) ?? '', hex].filter(Boolean).join(':');
   return userKeys.map((key) => {
     const prefix = keyspaceOf(key);
-    const parts = [printable(prefix.slice(0, 2)), prefix.slice(2)];
+    const parts = [printableText(prefix.slice(0, 2)), prefix.slice(2)];
     const found = tableKey(key);
     if (found === null) parts.push(letters(key.slice(prefix.length)));
     else {

@@ -1,11 +1,11 @@
 import type { PdSchedulerName, SystemConfig } from '../../model/config.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { runs } from '../cluster.ts';
+import { runsScheduler } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { holding } from '../questions/fact.ts';
+import { withoutFalse } from '../questions/fact.ts';
 
 const SCHEDULERS = [
   ['balance-leader', 'balance-leader-scheduler'],
@@ -16,7 +16,7 @@ const SCHEDULERS = [
 const HIBERNATE_FROM = 200;
 
 /** The time of PD's first scheduling round. Until then the simulated cluster is exactly the imported one. */
-export const UNTOUCHED_US = US_PER_S;
+export const FIRST_PD_ROUND_US = US_PER_S;
 
 /**
  * Returns the imported settings with the fast timers of stories, for a run with `regions` Regions. If Regions were grouped, PD must not act
@@ -25,7 +25,7 @@ export const UNTOUCHED_US = US_PER_S;
 export function configOf(imported: ImportedCluster, regions: number): SystemConfig {
   const isReduced = regions < imported.regions.length;
   const { settings } = imported;
-  const { pd, store, raft } = WATCHABLE_CONFIG;
+  const { pd, store, raft } = FAST_TIMERS_CONFIG;
   // Without sizes every Region would look empty.
   const hasSizes = imported.regions.some(({ mib }) => mib > 0);
   // With halt-scheduling, PD starts no operator of any kind.
@@ -33,19 +33,19 @@ export function configOf(imported: ImportedCluster, regions: number): SystemConf
   const permille = (ratio: number): number => Math.min(1_000, Math.max(0, Math.round(1_000 * ratio)));
   const lowSpacePermille = Math.max(1, permille(settings.lowSpaceRatio));
   return {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     raft: { ...raft, hibernate: imported.regions.length >= HIBERNATE_FROM },
     store: { ...store, regionSplitBytes: isReduced ? 0 : settings.splitMib * MIB },
     pd: {
       ...pd,
-      schedulers: holding<PdSchedulerName>([
-        ...SCHEDULERS.map(([ours, real]) => !isReduced && runs(real, imported) && ours),
-        runs('evict-slow-store-scheduler', imported) && 'evict-slow-store',
+      schedulers: withoutFalse<PdSchedulerName>([
+        ...SCHEDULERS.map(([ours, real]) => !isReduced && runsScheduler(real, imported) && ours),
+        runsScheduler('evict-slow-store-scheduler', imported) && 'evict-slow-store',
         'rule-checker',
         !isReduced && settings.mergeMib > 0 && hasSizes && 'merge-checker',
         'joint-state-checker',
       ]),
-      patrolUs: UNTOUCHED_US,
+      patrolUs: FIRST_PD_ROUND_US,
       // The real PD has been running for a long time, so merges need not wait.
       splitMergeIntervalUs: 0,
       maxStoreDownUs: Math.min(

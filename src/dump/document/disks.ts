@@ -1,8 +1,8 @@
 import type { DiskSpec } from '../../model/placement/store-spec.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { holdingsOf } from '../plan/disks.ts';
-import { type Group, totalsByStore } from './reduce.ts';
+import { clusterUsageOf } from '../plan/disks.ts';
+import { type RegionGroup, totalsByStore } from './reduce.ts';
 
 export interface Disks {
   /**
@@ -21,9 +21,9 @@ const RATIO_STEPS = 100_000;
  * Returns the simulated disks. Each store starts with its real free space, even if grouping Regions gives it a little more or less data
  * than it really has.
  */
-export function disksOf(imported: ImportedCluster, groups: readonly Group[]): Disks {
+export function disksOf(imported: ImportedCluster, groups: readonly RegionGroup[]): Disks {
   const sizes = totalsByStore(groups, Number);
-  const { byStore, inSnapshot } = holdingsOf(imported, 'all');
+  const { byStore, inSnapshot } = clusterUsageOf(imported, 'all');
   const specs = [...byStore].flatMap(([id, { disk, onDisk, isGuessed }]): [number, DiskSpec][] => {
     if (disk === null) return [];
     const capacityMib = Math.min(LIMITS.diskMib, Math.max(1, Math.round(disk.capacityMib)));

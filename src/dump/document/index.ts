@@ -2,36 +2,36 @@ import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { isDead, isDown, replicasOf, unplaced, zoneOf } from '../cluster.ts';
+import { isDead, isDown, replicasOf, missingZonesNote, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import type { Plan } from '../plan/index.ts';
-import { holding } from '../questions/fact.ts';
-import type { Maybe, Outage } from '../questions/fact.ts';
+import { withoutFalse } from '../questions/fact.ts';
+import type { ListWithFalse, Outage } from '../questions/fact.ts';
 import { zoneOfMember } from '../questions/loss-members.ts';
-import { ascending, idsOf, sum } from '../lists.ts';
+import { sortedUnique, idsOf, sum } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
-import { hasMajority, silentOf } from '../voting.ts';
+import { hasMajority, silentStoresOf } from '../voting.ts';
 import { english } from '../words/index.ts';
-import type { Sentence, Words } from '../words/index.ts';
+import type { Sentence, SentenceCatalogue } from '../words/index.ts';
 import { beatsOf } from './beats.ts';
-import { numberedKeys, spelledKeys } from './boundaries.ts';
-import { configOf, UNTOUCHED_US } from './config.ts';
+import { anonymizedKeys, readableKeys } from './boundaries.ts';
+import { configOf, FIRST_PD_ROUND_US } from './config.ts';
 import { disksOf } from './disks.ts';
 import type { Disks } from './disks.ts';
 import { placementOf } from './placement.ts';
-import { groupMib, reduce } from './reduce.ts';
-import type { Group } from './reduce.ts';
+import { groupMib, groupRegions } from './reduce.ts';
+import type { RegionGroup } from './reduce.ts';
 import { rehearsalOf } from './rehearsal.ts';
-import { limitsOf, ownLimits } from './store-limits.ts';
+import { limitsOf, storeLimitOverrides } from './store-limits.ts';
 
-export interface Wishes {
+export interface SimulationOptions {
   /** Keeps the real names of zones and keys in the scenario. Addresses and changefeeds are never included. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
   /** A plan for the run to rehearse, made from the same imported cluster. */
   readonly plan?: Plan | undefined;
   /** The language of the title and the captions. */
-  readonly words?: Words;
+  readonly words?: SentenceCatalogue;
 }
 
 /** A scenario with notes on how it differs from the real cluster, or the reason why none could be built. */
@@ -50,19 +50,19 @@ const WEIGHT_MAX = 1_000_000;
 /** Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. */
 export function simulationOf(
   pasted: ImportedCluster,
-  { keepNames = false, outage, plan, words = english }: Wishes = {},
+  { keepNames = false, outage, plan, words = english }: SimulationOptions = {},
 ): Simulation {
   const imported = plan?.changed ?? pasted;
-  const voting = ascending(imported.regions.flatMap(({ voters }) => voters));
+  const voting = sortedUnique(imported.regions.flatMap(({ voters }) => voters));
   const listed = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
-  const stores = ascending([...idsOf(listed), ...voting]);
+  const stores = sortedUnique([...idsOf(listed), ...voting]);
   const why = whyNoSimulation(imported, voting, stores, plan);
   if (why !== null) return { scenario: null, why };
 
-  const { groups, alone, groupSize } = reduce(imported, LIMITS.regions, outage?.stores);
+  const { groups, alone, groupSize } = groupRegions(imported, LIMITS.regions, outage?.stores);
   const starts = groups.slice(1).map(({ members }) => members[0].start ?? '');
-  const spelled = keepNames ? spelledKeys(starts) : null;
-  const splitKeys = spelled ?? numberedKeys(starts);
+  const spelled = keepNames ? readableKeys(starts) : null;
+  const splitKeys = spelled ?? anonymizedKeys(starts);
   const zones = zonesOf(imported, keepNames);
   const { idOf, nameOf } = zones;
   // Clients and PD's first member are placed outside the failing zone, so that they can observe the outage.
@@ -99,7 +99,7 @@ export function simulationOf(
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
         ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
         ...spaceOf(id, disks, imported),
-        ...ownLimits(limits, id, leaving.includes(id)),
+        ...storeLimitOverrides(limits, id, leaving.includes(id)),
         ...(down.includes(id) ? { down: true } : {}),
         ...(leaving.includes(id) ? { offline: true } : {}),
       })),
@@ -116,7 +116,7 @@ export function simulationOf(
     commands: [
       ...kills(0, here(dead)),
       ...planned,
-      ...here(imported.evicted).map((store) => ({ at: 0.9 * UNTOUCHED_US, do: 'evictLeader', store })),
+      ...here(imported.evicted).map((store) => ({ at: 0.9 * FIRST_PD_ROUND_US, do: 'evictLeader', store })),
       ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
     ],
     beats: beatsOf(
@@ -132,7 +132,7 @@ export function simulationOf(
     ...rehearsed,
   });
   if (!parsed.ok) return { scenario: null, why: ['run.invalid', parsed.error] };
-  const notes = holding<Sentence>([
+  const notes = withoutFalse<Sentence>([
     imported.isInvented && ['layout.invented', imported.regions.length],
     ...ofPlan,
     groupSize > 1 && ['run.reduced', imported.regions.length, groups.length, alone, groupSize],
@@ -169,7 +169,7 @@ function whyNoSimulation(
 
 function headingOf(
   { isInvented, tikv, regions }: ImportedCluster,
-  words: Words,
+  words: SentenceCatalogue,
 ): Pick<ScenarioDoc, 'title' | 'shows'> {
   return {
     title: words[isInvented ? 'story.layout' : 'story.title'],
@@ -259,13 +259,13 @@ function outageCommands(
   here: (ids: readonly number[]) => number[],
 ) {
   if (zone !== undefined && zones.names.length > 1)
-    return [{ at: UNTOUCHED_US, do: 'killAz', az: zones.idOf(zone) }];
-  return kills(UNTOUCHED_US, here(stores.filter((id) => !dead.includes(id))));
+    return [{ at: FIRST_PD_ROUND_US, do: 'killAz', az: zones.idOf(zone) }];
+  return kills(FIRST_PD_ROUND_US, here(stores.filter((id) => !dead.includes(id))));
 }
 
 /** Converts a group of real Regions to one simulated Region. `here` maps real store ids to simulated ones. */
 function regionOf(
-  group: Group,
+  group: RegionGroup,
   here: (ids: readonly number[]) => number[],
   imported: ImportedCluster,
 ): RegionSpec {
@@ -273,7 +273,7 @@ function regionOf(
   const learners = here(representative.learners);
   const pending = here(
     replicasOf(representative).filter(
-      (id) => representative.pending.includes(id) || silentOf(representative, imported).includes(id),
+      (id) => representative.pending.includes(id) || silentStoresOf(representative, imported).includes(id),
     ),
   );
   return {
@@ -294,7 +294,7 @@ function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined)
   return { kind: 'ranges', id: 'load', ranges, ...extent };
 }
 
-function rangesOf(groups: readonly Group[], splitKeys: readonly string[], imported: ImportedCluster) {
+function rangesOf(groups: readonly RegionGroup[], splitKeys: readonly string[], imported: ImportedCluster) {
   const flow = sum(imported.regions, ({ written, read }) => written + read);
   return groups
     .map(({ members }, i) => {
@@ -311,7 +311,7 @@ function departures(
   stores: readonly number[],
   dead: readonly number[],
   leaving: readonly number[],
-): Maybe<Sentence> {
+): ListWithFalse<Sentence> {
   const leftOut = [...imported.stores.values()].filter(({ id }) => !stores.includes(id));
   const removed = stores.filter((id) => (imported.stores.get(id)?.state ?? 'Tombstone') === 'Tombstone');
   const recovering = imported.regions.filter(
@@ -324,7 +324,7 @@ function departures(
   return [
     dead.length > 0 && ['run.dead', dead],
     leaving.length > 0 && ['run.offline', leaving],
-    unplaced(imported),
+    missingZonesNote(imported),
     imported.zones.size > LIMITS.azs && ['run.one-zone', imported.zones.size, LIMITS.azs],
     leftOut.length > 0 && ['run.left-out', leftOut.length],
     removed.length > 0 && ['run.removed', removed],

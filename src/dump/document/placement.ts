@@ -3,10 +3,10 @@ import type { Labels } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { PlacementSpec } from '../../scenario/document/document.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { labelled } from '../fit.ts';
+import { labelledStore } from '../fit.ts';
 import { unique } from '../lists.ts';
 import { simulatedRules } from '../simulated-rules.ts';
-import type { Group } from './reduce.ts';
+import type { RegionGroup } from './reduce.ts';
 
 /** Label names so common that they reveal nothing about the cluster's owner, and need no anonymizing. */
 const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclusive'];
@@ -25,7 +25,7 @@ interface Placement {
  */
 export function placementOf(
   imported: ImportedCluster,
-  groups: readonly Group[],
+  groups: readonly RegionGroup[],
   splitKeys: readonly string[],
   zoneOf: ((zone: string) => string) | null,
 ): Placement {
@@ -76,7 +76,7 @@ export function placementOf(
     );
     return {
       ...Object.fromEntries(labels.map(([key, value]) => [keyOf(key), valueOf(key, value)])),
-      ...(isSpecialUse(labelled(id, imported)) ? { specialUse: 'reserved' } : {}),
+      ...(isSpecialUse(labelledStore(id, imported)) ? { specialUse: 'reserved' } : {}),
     };
   };
 

@@ -1,18 +1,18 @@
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { replicasOf, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { add, highest, sum } from '../lists.ts';
+import { addCount, maxBy, sum } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { hasMajority } from '../voting.ts';
 
 /** Adjacent real Regions that one simulated Region represents. */
-export interface Group {
+export interface RegionGroup {
   readonly members: readonly [Region, ...Region[]];
   /** The member whose replicas and leader the simulated Region takes. */
   readonly representative: Region;
 }
 
-export const groupMib = ({ members }: Group): number =>
+export const groupMib = ({ members }: RegionGroup): number =>
   Math.min(
     LIMITS.regionMib,
     sum(members, ({ mib }) => mib),
@@ -20,13 +20,13 @@ export const groupMib = ({ members }: Group): number =>
 
 /** For each store, sums `of` over the Region groups that have a replica on that store. */
 export function totalsByStore(
-  groups: readonly Group[],
+  groups: readonly RegionGroup[],
   of: (mib: number, store: number) => number,
 ): Map<number, number> {
   const totals = new Map<number, number>();
   for (const group of groups) {
     const mib = groupMib(group);
-    for (const store of replicasOf(group.representative)) add(totals, store, of(mib, store));
+    for (const store of replicasOf(group.representative)) addCount(totals, store, of(mib, store));
   }
   return totals;
 }
@@ -37,11 +37,11 @@ const flowOf = ({ written, read }: Region): number => written + read;
  * Combines the Regions into at most `limit` groups, in key order. `alone` counts the Regions that were kept apart on purpose; the other
  * groups have up to `groupSize` members.
  */
-export function reduce(
+export function groupRegions(
   imported: ImportedCluster,
   limit: number,
   dying: readonly number[] = [],
-): { groups: Group[]; alone: number; groupSize: number } {
+): { groups: RegionGroup[]; alone: number; groupSize: number } {
   const { regions } = imported;
   if (regions.length <= limit)
     return {
@@ -86,7 +86,7 @@ function standingOut(imported: ImportedCluster, limit: number, dying: readonly n
  * Picks each group's representative by error diffusion: the member that best corrects the stores' shares so far, so that rounding errors do
  * not add up.
  */
-function arranged(runs: readonly Group['members'][], all: readonly Region[]): Group[] {
+function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[]): RegionGroup[] {
   const meanWritten = sum(all, ({ written }) => written) / all.length || 1;
   const meanRead = sum(all, ({ read }) => read) / all.length || 1;
   const meanMib = sum(all, ({ mib }) => mib) / all.length || 1;
@@ -112,7 +112,7 @@ function arranged(runs: readonly Group['members'][], all: readonly Region[]): Gr
   return runs.map((members) => {
     for (const member of members)
       for (const [what, share] of shares(member, 1, member.written, member.read, member.mib))
-        add(owed, what, share);
+        addCount(owed, what, share);
     const totals = [
       members.length,
       sum(members, ({ written }) => written),
@@ -122,8 +122,8 @@ function arranged(runs: readonly Group['members'][], all: readonly Region[]): Gr
     // How much the sum of the squared errors falls if this member is the representative.
     const gain = (member: Region): number =>
       sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
-    const representative = highest(members, gain) ?? members[0];
-    for (const [what, share] of shares(representative, ...totals)) add(owed, what, -share);
+    const representative = maxBy(members, gain) ?? members[0];
+    for (const [what, share] of shares(representative, ...totals)) addCount(owed, what, -share);
     return { members, representative };
   });
 }

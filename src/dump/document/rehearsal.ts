@@ -5,14 +5,14 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Plan } from '../plan/index.ts';
-import { holding } from '../questions/fact.ts';
+import { withoutFalse } from '../questions/fact.ts';
 import { SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { UNTOUCHED_US } from './config.ts';
+import { FIRST_PD_ROUND_US } from './config.ts';
 import type { Disks } from './disks.ts';
-import type { Group } from './reduce.ts';
+import type { RegionGroup } from './reduce.ts';
 import { limitsOf } from './store-limits.ts';
-import type { RunLimits } from './store-limits.ts';
+import type { RunStoreLimits } from './store-limits.ts';
 
 /** A rehearsal is sped up until it takes about this long. */
 const AIM_S = 12;
@@ -38,7 +38,7 @@ const RATE_MAX = 1_048_576 * MIB;
 
 type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
   readonly rehearsal: NonNullable<ScenarioDoc['rehearsal']>;
-  readonly limits: RunLimits;
+  readonly limits: RunStoreLimits;
   readonly notes: readonly Sentence[];
 };
 
@@ -48,7 +48,7 @@ type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
  */
 export function rehearsalOf(
   plan: Plan,
-  groups: readonly Group[],
+  groups: readonly RegionGroup[],
   { inSnapshot }: Disks,
   { pd, store, net, disk, ...others }: SystemConfig,
 ): Parts {
@@ -72,15 +72,15 @@ export function rehearsalOf(
       : ['balance-leader', 'joint-state-checker'];
 
   // PD's first round comes after one second, which is as long as a store limit accumulates tokens. So no run is quicker than its plan.
-  const at = 0.9 * UNTOUCHED_US;
-  const commands = holding<ScenarioCommand>([
+  const at = 0.9 * FIRST_PD_ROUND_US;
+  const commands = withoutFalse<ScenarioCommand>([
     {
       at,
       do: 'pdConfig',
       name: 'patrol-region-interval',
       value: `${isBalanced || downUs !== null ? ROUND_MS : 4 * ROUND_MS}ms`,
     },
-    downUs !== null && { at: UNTOUCHED_US, do: 'rollingRestart', downUs },
+    downUs !== null && { at: FIRST_PD_ROUND_US, do: 'rollingRestart', downUs },
   ]);
   return {
     config: {
@@ -115,10 +115,10 @@ export function rehearsalOf(
  * Returns when PD's first round should come. A store limit lets its first Region pass at once, but a grouped Region represents many, so PD
  * waits until the bottleneck limit has accumulated tokens for them.
  */
-function firstRoundUs({ limit, stores }: Plan['least'], limits: RunLimits): number {
-  if (limit !== 'add-peer' && limit !== 'remove-peer') return UNTOUCHED_US;
+function firstRoundUs({ limit, stores }: Plan['least'], limits: RunStoreLimits): number {
+  if (limit !== 'add-peer' && limit !== 'remove-peer') return FIRST_PD_ROUND_US;
   const lowest = Math.min(
     ...stores.map((id) => limits.of(id)[limit === 'add-peer' ? 'addPeer' : 'removePeer']),
   );
-  return Math.min(LIMITS.untilUs, Math.max(UNTOUCHED_US, Math.ceil((60 * US_PER_S) / lowest)));
+  return Math.min(LIMITS.untilUs, Math.max(FIRST_PD_ROUND_US, Math.ceil((60 * US_PER_S) / lowest)));
 }

@@ -3,12 +3,12 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { isDown } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { commonest, sum } from '../lists.ts';
-import { costOf, LIFTED, removalCostOf } from '../store-limit.ts';
+import { costOf, LIFTED_STORE_LIMIT, removalCostOf } from '../store-limit.ts';
 import { groupMib, totalsByStore } from './reduce.ts';
-import type { Group } from './reduce.ts';
+import type { RegionGroup } from './reduce.ts';
 
 /** The store limits of a run, in replicas per minute. */
-export interface RunLimits {
+export interface RunStoreLimits {
   /** The default store limit of the run, which is that of most stores. */
   readonly usual: number;
   of(store: number): Required<StoreLimits>;
@@ -23,10 +23,14 @@ const CLOSE = 1.02;
  * Returns the real store limits, `speedup` times higher. A grouped Region is charged once for all its members, so the limits are lowered to
  * match.
  */
-export function limitsOf(imported: ImportedCluster, groups: readonly Group[], speedup: number): RunLimits {
+export function limitsOf(
+  imported: ImportedCluster,
+  groups: readonly RegionGroup[],
+  speedup: number,
+): RunStoreLimits {
   const { regions, settings, storeLimits, stores, tikv } = imported;
   const share = sum(groups, (group) => costOf(groupMib(group))) / sum(regions, ({ mib }) => costOf(mib)) || 1;
-  const scaled = (real = LIFTED, by = share): number =>
+  const scaled = (real = LIFTED_STORE_LIMIT, by = share): number =>
     settings.usesStoreLimits && real < LIMIT_MAX
       ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(real * speedup * by * STEPS)) / STEPS)
       : LIMIT_MAX;
@@ -53,7 +57,11 @@ export function limitsOf(imported: ImportedCluster, groups: readonly Group[], sp
 }
 
 /** Returns the limits of a store that differ from a scenario's defaults. By default, an Offline store's limit on removals is lifted. */
-export function ownLimits(limits: RunLimits, store: number, isOffline: boolean): { limits?: StoreLimits } {
+export function storeLimitOverrides(
+  limits: RunStoreLimits,
+  store: number,
+  isOffline: boolean,
+): { limits?: StoreLimits } {
   const { addPeer, removePeer } = limits.of(store);
   const isUsual = (limit: number): boolean => limit >= limits.usual && limit <= CLOSE * limits.usual;
   const own = {

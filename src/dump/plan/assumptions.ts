@@ -1,10 +1,10 @@
-import { unplaced } from '../cluster.ts';
+import { missingZonesNote } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
-import type { Maybe } from '../questions/fact.ts';
+import type { ListWithFalse } from '../questions/fact.ts';
 import { knowsIsolation } from '../simulated-rules.ts';
-import { standingOf } from '../voting.ts';
+import { replicaHealthOf } from '../voting.ts';
 import type { Sentence } from '../words/index.ts';
-import { usualMib } from './changed.ts';
+import { defaultRegionMib } from './changed.ts';
 import type { Plan } from './index.ts';
 
 /** Returns a sentence for each thing that a plan assumes because the pasted texts do not say. */
@@ -17,14 +17,14 @@ export function assumptions({
   isBalanced,
   guessed,
   otherwise,
-}: Plan): Maybe<Sentence> {
-  const unzoned = imported.zones.size > 1 && unplaced(imported);
+}: Plan): ListWithFalse<Sentence> {
+  const unzoned = imported.zones.size > 1 && missingZonesNote(imported);
   if (change.restartMs !== null) return [unzoned];
   const silent = idsOf(
     imported.tikv.filter(({ id, state }) => state === 'Disconnected' && !change.remove.includes(id)),
   );
   const lags = imported.regions.some((region) =>
-    region.pending.some((id) => standingOf(id, region, imported) === 'lags'),
+    region.pending.some((id) => replicaHealthOf(id, region, imported) === 'lags'),
   );
   const own = stores.filter(({ id }) => imported.stores.has(id));
   const unlimited = own.filter(
@@ -46,7 +46,7 @@ export function assumptions({
     !knowsIsolation(imported) &&
       imported.zoneLabel !== null && ['plan.default-isolation', imported.zoneLabel],
     unzoned,
-    unsized > 0 && ['plan.default-size', unsized, usualMib(imported)],
+    unsized > 0 && ['plan.default-size', unsized, defaultRegionMib(imported)],
     otherwise === null && changing.length > 0 && ['plan.default-used'],
     isBalanced && staying.some(({ before }) => before.used === null) && ['plan.default-disks'],
     isBalanced &&

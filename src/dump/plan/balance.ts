@@ -1,9 +1,15 @@
 import type { Rng } from '../../base/rng.ts';
 import { isSatisfied, mayReplace } from '../../model/placement/fit.ts';
 import { sum } from '../lists.ts';
-import { Clock } from './clock.ts';
-import { type Copy, isLed, type Layout, leaderOf, type Placed } from './layout.ts';
-import type { Site } from './site.ts';
+import { BalanceClock } from './clock.ts';
+import {
+  type PlannedReplica,
+  hasPlannedLeader,
+  type Layout,
+  leaderOf,
+  type PlannedRegion,
+} from './layout.ts';
+import type { PlannedStore } from './site.ts';
 
 /** How many random Regions are tried for a pair of stores. PD also tries Regions at random, and gives up much sooner. */
 const TRIES = 48;
@@ -22,15 +28,15 @@ const EMPTY_MOVES_BELOW = 100;
 export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): void {
   const { regions } = layout;
   const sites = layout.sites.filter(({ isLost, isDead }) => !isLost && !isDead);
-  const held = new Map(sites.map((site) => [site, [] as Placed[]]));
+  const held = new Map(sites.map((site) => [site, [] as PlannedRegion[]]));
   for (const placed of regions)
     if (placed.region.mib > 1 || regions.length < EMPTY_MOVES_BELOW)
       for (const { site } of placed.copies) held.get(site)?.push(placed);
   const averageMib = Math.floor(sum(regions, ({ region }) => region.mib) / regions.length);
   // Pairs of stores between which nothing could move. They are tried again once the others are done.
-  let fruitless = new Map(sites.map((site) => [site, new Set<Site>()]));
+  let fruitless = new Map(sites.map((site) => [site, new Set<PlannedStore>()]));
 
-  const clock = new Clock(sites);
+  const clock = new BalanceClock(sites);
 
   const moveOne = (): boolean => {
     const ratio =
@@ -80,8 +86,8 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
  * Picks a replica to move from one store to another; null if none is found. Prefers a follower, since moving a leader costs a leader
  * transfer.
  */
-function pick(layout: Layout, own: readonly Placed[], from: Site, to: Site, rng: Rng) {
-  let leader: { placed: Placed; copy: Copy; index: number } | null = null;
+function pick(layout: Layout, own: readonly PlannedRegion[], from: PlannedStore, to: PlannedStore, rng: Rng) {
+  let leader: { placed: PlannedRegion; copy: PlannedReplica; index: number } | null = null;
   // If the store has few Regions, all of them are tried.
   const first = own.length === 0 ? 0 : rng.below(own.length);
   for (let i = 0; i < Math.min(TRIES, own.length); i++) {
@@ -91,7 +97,7 @@ function pick(layout: Layout, own: readonly Placed[], from: Site, to: Site, rng:
     if (placed === undefined || copy === undefined || (leader !== null && copy.role === 'leader')) continue;
     if (placed.copies.some(({ site, staysSilent }) => site === to || staysSilent)) continue;
     const fit = layout.fitOf(placed);
-    if (!mayReplace(fit, copy, to) || !isLed(placed) || !isSatisfied(fit)) continue;
+    if (!mayReplace(fit, copy, to) || !hasPlannedLeader(placed) || !isSatisfied(fit)) continue;
     const { mib } = placed.region;
     if (Math.max(to.scoreAfter(mib), from.scoreAfter(-mib)) >= from.score) continue;
     if (copy.role !== 'leader') return { placed, copy, index };

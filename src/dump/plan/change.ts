@@ -3,11 +3,11 @@ import { LABEL_TEXT } from '../../model/placement/labels.ts';
 import { parseDuration, US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { ascending, commonest, highest, idsOf } from '../lists.ts';
+import { sortedUnique, commonest, maxBy, idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 
 /** What an operator plans to do, as one change: stores are added and settings made before any store is taken out. */
-export interface Change {
+export interface ClusterChange {
   readonly remove: readonly number[];
   readonly add: readonly NewStore[];
   /** The new `max-replicas`; null to leave it unchanged. */
@@ -28,10 +28,14 @@ export interface NewStore {
 /** How long each store is assumed to be down in a rolling restart: no pasted text says how long TiKV takes to start. */
 export const RESTART_MS = 30_000;
 const NEW_STORES_MAX = 1_000;
-const NO_CHANGE: Change = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
+const NO_CHANGE: ClusterChange = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
 const MIB_OF: Readonly<Record<string, number>> = { g: 1_024, t: 1_048_576 };
 
-type Step = (words: readonly string[], before: Change, imported: ImportedCluster) => Result<Change, Sentence>;
+type Step = (
+  words: readonly string[],
+  before: ClusterChange,
+  imported: ImportedCluster,
+) => Result<ClusterChange, Sentence>;
 
 /** The commands of a change and their parsers. Each accepts the names that pd-ctl, tiup and Raftide's own actions have for it. */
 const VERBS: readonly (readonly [RegExp, Step])[] = [
@@ -46,7 +50,7 @@ const NEXT_STEP =
   /\s*(?:[;\n]|(?:,|\band\b|\bthen\b)\s*(?=(?:remove|delete|add|set|max-replicas|replicas|limit|rolling|restart)\b))\s*/i;
 
 /** Reads `remove 1 4; add 2 zone=east; replicas 5; limit 60`, or `restart 45s`. */
-export function parseChange(text: string, imported: ImportedCluster): Result<Change, Sentence> {
+export function parseChange(text: string, imported: ImportedCluster): Result<ClusterChange, Sentence> {
   let change = NO_CHANGE;
   const steps = text.replaceAll('\u00a0', ' ').trim().split(NEXT_STEP).filter(Boolean);
   if (steps.length === 0) return fail(['plan.no-step', '']);
@@ -73,7 +77,7 @@ export function parseChange(text: string, imported: ImportedCluster): Result<Cha
 }
 
 /** Assigns each new store without a zone to the zone that is smallest after the whole change. */
-function dealt({ add, remove }: Change, { zoneLabel, zones }: ImportedCluster): readonly NewStore[] {
+function dealt({ add, remove }: ClusterChange, { zoneLabel, zones }: ImportedCluster): readonly NewStore[] {
   const sizes = new Map(
     [...zones]
       .filter(([name]) => name !== '')
@@ -84,7 +88,7 @@ function dealt({ add, remove }: Change, { zoneLabel, zones }: ImportedCluster): 
       ]),
   );
   return add.map((store) => {
-    const [smallest, size = 0] = highest([...sizes], ([, count]) => -count) ?? [];
+    const [smallest, size = 0] = maxBy([...sizes], ([, count]) => -count) ?? [];
     if (zoneLabel === null || smallest === undefined || store.labels.has(zoneLabel)) return store;
     sizes.set(smallest, size + 1);
     return { ...store, labels: new Map([...store.labels, [zoneLabel, smallest]]) };
@@ -94,9 +98,9 @@ function dealt({ add, remove }: Change, { zoneLabel, zones }: ImportedCluster): 
 /** Parses a `remove` step, which selects stores by id, address, host or label. */
 function removal(
   words: readonly string[],
-  before: Change,
+  before: ClusterChange,
   imported: ImportedCluster,
-): Result<Change, Sentence> {
+): Result<ClusterChange, Sentence> {
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
   const remove = [...before.remove];
   if (words.length === 0) return fail(['plan.no-store', '', idsOf(stores)]);
@@ -110,15 +114,15 @@ function removal(
     if (found.length === 0) return fail(['plan.no-store', word.slice(0, 60), idsOf(stores)]);
     remove.push(...idsOf(found));
   }
-  return ok({ ...before, remove: ascending(remove) });
+  return ok({ ...before, remove: sortedUnique(remove) });
 }
 
 /** Parses an `add` step. Without a number it adds one store, or to a new zone as many as most zones have. */
 function addition(
   words: readonly string[],
-  before: Change,
+  before: ClusterChange,
   imported: ImportedCluster,
-): Result<Change, Sentence> {
+): Result<ClusterChange, Sentence> {
   const { zoneLabel, zones } = imported;
   const known = [...zones.keys()].filter(Boolean);
   const asked = readAddition(words, known, imported);
@@ -160,18 +164,18 @@ function readAddition(
   return ok({ labels, count, capacityMib });
 }
 
-function replicas(words: readonly string[], before: Change): Result<Change, Sentence> {
+function replicas(words: readonly string[], before: ClusterChange): Result<ClusterChange, Sentence> {
   // In "replicas 3 to 5", the last number is the new count.
   const count = wholeIn(words.length === 2 ? words.slice(1) : words, 'replicas', LIMITS.replicas);
   return count.ok ? ok({ ...before, replicas: count.value }) : count;
 }
 
-function limit(words: readonly string[], before: Change): Result<Change, Sentence> {
+function limit(words: readonly string[], before: ClusterChange): Result<ClusterChange, Sentence> {
   const count = wholeIn(words, 'limit', 100_000);
   return count.ok ? ok({ ...before, limit: count.value }) : count;
 }
 
-function restart(words: readonly string[], before: Change): Result<Change, Sentence> {
+function restart(words: readonly string[], before: ClusterChange): Result<ClusterChange, Sentence> {
   if (words.length === 0) return ok({ ...before, restartMs: RESTART_MS });
   // The duration needs a unit, because a bare number could be a store id.
   const text = words.join(' ');

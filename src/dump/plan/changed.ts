@@ -1,19 +1,19 @@
 import { buildRuleList, isDefaultRule } from '../../model/placement/rules.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { type ImportedCluster, isTiflash, zonesBy } from '../cluster.ts';
-import { commonest, highest, idsOf, sum, unique } from '../lists.ts';
+import { commonest, maxBy, idsOf, sum, unique } from '../lists.ts';
 import { storeLimitsOf } from '../placement.ts';
 import type { Store } from '../read/reading.ts';
-import { LIFTED } from '../store-limit.ts';
+import { LIFTED_STORE_LIMIT } from '../store-limit.ts';
 import { MINUTE } from '../time.ts';
-import type { Change, NewStore } from './change.ts';
+import type { ClusterChange, NewStore } from './change.ts';
 
 /**
  * Returns the cluster as PD would report it right after the operator's commands, before PD has moved anything. Stores that are only
  * Disconnected have come back, lagging replicas have caught up, and every Region has a size.
  */
-export function changedCluster(imported: ImportedCluster, change: Change): ImportedCluster {
-  const lastId = highest([...imported.stores.keys()], Number) ?? 0;
+export function changedCluster(imported: ImportedCluster, change: ClusterChange): ImportedCluster {
+  const lastId = maxBy([...imported.stores.keys()], Number) ?? 0;
   const added = change.add.map((store, i) => newStore(store, lastId + i + 1, i + 1, imported));
   // Deleting a store that is Offline already changes nothing, not even its limit (pd: server/cluster/cluster.go, RemoveStore).
   const deleted = change.remove.filter((id) => imported.stores.get(id)?.state !== 'Offline');
@@ -35,7 +35,7 @@ export function changedCluster(imported: ImportedCluster, change: Change): Impor
   // `store limit all` also sets the limit of stores that join later.
   const usual = commonest(imported.tikv.map(({ id }) => imported.storeLimits.get(id)?.addPeer));
   const limitOf = (id: number) => change.limit ?? (id > lastId ? usual : undefined);
-  const mib = usualMib(imported);
+  const mib = defaultRegionMib(imported);
   return {
     ...imported,
     stores: new Map(stores.map((store) => [store.id, store])),
@@ -60,7 +60,7 @@ export function changedCluster(imported: ImportedCluster, change: Change): Impor
         {
           ...own,
           addPeer: limitOf(id) ?? own.addPeer,
-          removePeer: deleted.includes(id) ? LIFTED : (limitOf(id) ?? own.removePeer),
+          removePeer: deleted.includes(id) ? LIFTED_STORE_LIMIT : (limitOf(id) ?? own.removePeer),
         },
       ]),
     ),
@@ -77,7 +77,7 @@ function silenceOf({ state, silentMs }: Store): number {
  * Returns the size to assume for a Region whose size is unknown: the average of the other Regions, else of the stores' replicas, else the
  * size at which Regions split.
  */
-export function usualMib({ regions, tikv, settings }: ImportedCluster): number {
+export function defaultRegionMib({ regions, tikv, settings }: ImportedCluster): number {
   const sized = regions.filter(({ mib }) => mib > 0);
   const ofStores =
     sum(tikv, ({ replicaMib }) => replicaMib ?? NaN) / sum(tikv, ({ replicas }) => replicas ?? NaN);

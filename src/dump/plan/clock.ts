@@ -1,7 +1,7 @@
-import { add } from '../lists.ts';
+import { addCount } from '../lists.ts';
 import { costOf } from '../store-limit.ts';
 import { SNAPSHOT_MIB_PER_S } from './pace.ts';
-import type { Site } from './site.ts';
+import type { PlannedStore } from './site.ts';
 
 /**
  * PD multiplies the data in flight to or from a store by this factor, so that it does not start too many moves (pd:
@@ -13,45 +13,49 @@ const MOVING_WEIGHT = 5;
 const ROUND = 0.25 / 60;
 
 /** Tracks each store's limits and snapshots in flight while PD balances. Times are in minutes. */
-export class Clock {
+export class BalanceClock {
   private now = 0;
-  private readonly addsAt: Map<Site, number>;
-  private readonly removesAt: Map<Site, number>;
-  private readonly sendsAt = new Map<Site, number>();
-  private moving: { readonly from: Site; readonly to: Site; readonly mib: number; readonly until: number }[] =
-    [];
+  private readonly addsAt: Map<PlannedStore, number>;
+  private readonly removesAt: Map<PlannedStore, number>;
+  private readonly sendsAt = new Map<PlannedStore, number>();
+  private moving: {
+    readonly from: PlannedStore;
+    readonly to: PlannedStore;
+    readonly mib: number;
+    readonly until: number;
+  }[] = [];
   /** For each store, the MiB in flight to the store minus the MiB in flight from it. */
-  private readonly under = new Map<Site, number>();
+  private readonly under = new Map<PlannedStore, number>();
 
   /** The rule checker runs before balancing, so each store starts with its limits used up by the checker's moves. */
-  constructor(sites: readonly Site[]) {
+  constructor(sites: readonly PlannedStore[]) {
     this.addsAt = new Map(sites.map((site) => [site, site.addsUntil]));
     this.removesAt = new Map(sites.map((site) => [site, site.removesUntil]));
   }
 
-  mayAdd(site: Site): boolean {
+  mayAdd(site: PlannedStore): boolean {
     return (this.addsAt.get(site) ?? 0) <= this.now;
   }
 
-  mayRemove(site: Site): boolean {
+  mayRemove(site: PlannedStore): boolean {
     return (this.removesAt.get(site) ?? 0) <= this.now;
   }
 
   /** Returns by how much the size that PD assumes for a source (−1) or a target (1) differs from its size once all moves have arrived. */
-  influenceOn(site: Site, side: 1 | -1): number {
+  influenceOn(site: PlannedStore, side: 1 | -1): number {
     const under = this.under.get(site) ?? 0;
     return side * MOVING_WEIGHT * Math.abs(under) - under;
   }
 
   /** Records the start of a move. The leader's store sends its snapshots one after another. */
-  begin(from: Site, to: Site, leader: Site, mib: number): void {
+  begin(from: PlannedStore, to: PlannedStore, leader: PlannedStore, mib: number): void {
     const until = Math.max(this.now, this.sendsAt.get(leader) ?? 0) + mib / SNAPSHOT_MIB_PER_S / 60;
     this.sendsAt.set(leader, until);
     this.addsAt.set(to, this.now + costOf(mib) / to.addLimit);
     this.removesAt.set(from, this.now + costOf(mib) / from.removeLimit);
     this.moving.push({ from, to, mib, until });
-    add(this.under, to, mib);
-    add(this.under, from, -mib);
+    addCount(this.under, to, mib);
+    addCount(this.under, from, -mib);
   }
 
   /** Advances to the next time at which a store limit allows a move or a snapshot arrives. Returns false if there is no such time. */
@@ -65,8 +69,8 @@ export class Clock {
     if (next === Infinity) return false;
     this.now = Math.max(next, this.now + ROUND);
     for (const { from, to, mib } of this.moving.filter(({ until }) => until <= this.now)) {
-      add(this.under, to, -mib);
-      add(this.under, from, mib);
+      addCount(this.under, to, -mib);
+      addCount(this.under, from, mib);
     }
     this.moving = this.moving.filter(({ until }) => until > this.now);
     return true;

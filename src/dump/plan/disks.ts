@@ -1,10 +1,10 @@
 import type { Disk } from '../../model/placement/score.ts';
 import { type ImportedCluster, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
-import { add, ascending, highest, sum } from '../lists.ts';
+import { addCount, sortedUnique, maxBy, sum } from '../lists.ts';
 import { diskOf } from '../room.ts';
 
 /** The data on one store. Size and count are summed from the list of Regions, because the store's own counts may be from another moment. */
-export interface Holding {
+export interface StoreUsage {
   readonly mib: number;
   readonly replicas: number;
   readonly disk: Disk | null;
@@ -14,30 +14,30 @@ export interface Holding {
   readonly isGuessed: boolean;
 }
 
-export interface Holdings {
-  readonly byStore: ReadonlyMap<number, Holding>;
+export interface ClusterUsage {
+  readonly byStore: ReadonlyMap<number, StoreUsage>;
   /** Bytes of a snapshot for each byte that PD counts. A store's files are at least as large as its snapshots. */
   readonly inSnapshot: number;
 }
 
 /** What to assume without `used_size`: that the files on a disk are all the store's own, or that almost none are. */
-export type Guess = 'all' | 'none';
+export type DiskUsageGuess = 'all' | 'none';
 
 /** A store with less than this share of the average data has mostly logs on its disk, so its disk usage says nothing about compression. */
 const TELLING_SHARE = 0.1;
 
-export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
+export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess): ClusterUsage {
   const sizes = new Map<number, number>();
   const counts = new Map<number, number>();
   for (const region of imported.regions)
     for (const id of replicasOf(region)) {
-      add(sizes, id, region.mib);
-      add(counts, id, 1);
+      addCount(sizes, id, region.mib);
+      addCount(counts, id, 1);
     }
   const listed = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Tombstone')
     .map(({ id }) => id);
-  const stores = ascending([...listed, ...sizes.keys()]).map((id) => {
+  const stores = sortedUnique([...listed, ...sizes.keys()]).map((id) => {
     const store = imported.stores.get(id);
     const isGuessed = (store?.used ?? null) === null;
     const known = diskOf(id, imported);
@@ -59,13 +59,13 @@ export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
     return alike.filter(({ disk, mib }) => disk !== null && mib >= leastMib);
   });
   const unmeasured = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
-  const byStore = stores.map((store): [number, Holding] => {
+  const byStore = stores.map((store): [number, StoreUsage] => {
     // A new or nearly empty store is assumed to compress like the least compressed store of its zone, or else of the cluster.
     const alike = telling.filter((other) => other.isTiflash === store.isTiflash);
     const near = alike.filter(({ zone }) => zone === store.zone);
     const model = telling.includes(store)
       ? store
-      : highest(near.length > 0 ? near : alike, ({ onDisk }) => onDisk);
+      : maxBy(near.length > 0 ? near : alike, ({ onDisk }) => onDisk);
     const { onDisk, isGuessed } = model ?? unmeasured;
     return [
       store.id,
@@ -80,7 +80,7 @@ export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
 }
 
 /** Returns a store's disk once the store holds `mib` of data. Files that are not the store's stay. */
-export function diskAt({ disk, onDisk, mib: first }: Holding, mib: number): Disk | null {
+export function diskAtSize({ disk, onDisk, mib: first }: StoreUsage, mib: number): Disk | null {
   if (disk === null) return null;
   const growth = Math.max(-disk.usedMib, (mib - first) * onDisk);
   return {

@@ -1,16 +1,16 @@
 import { must } from '../../base/assert.ts';
 import { isSpecialUse, meetsConstraints } from '../../model/placement/labels.ts';
-import { isDown, runs } from '../cluster.ts';
-import { labelled } from '../fit.ts';
-import { ascending, highest, idsOf } from '../lists.ts';
-import { type Fact, fact, holding, type Maybe } from '../questions/fact.ts';
+import { isDown, runsScheduler } from '../cluster.ts';
+import { labelledStore } from '../fit.ts';
+import { sortedUnique, maxBy, idsOf } from '../lists.ts';
+import { type Fact, fact, withoutFalse, type ListWithFalse } from '../questions/fact.ts';
 import { type Findings, findingsOf } from '../questions/index.ts';
-import { proven } from '../questions/unproven.ts';
+import { downgradeUnproven } from '../questions/unproven.ts';
 import type { Sentence } from '../words/index.ts';
 import { assumptions } from './assumptions.ts';
-import { filling, type Plan } from './index.ts';
+import { storesThatFillUp, type Plan } from './index.ts';
 import { SNAPSHOT_MIB_PER_S } from './pace.ts';
-import { type Published, published, usdOf } from './published.ts';
+import { type PlanReport, planReportOf, usdOf } from './published.ts';
 import { restartFacts, zoneFacts } from './risks.ts';
 
 /** The share of a disk in use from which PD prefers stores by their free space (`high-space-ratio`). Operators are alerted soon after. */
@@ -25,7 +25,7 @@ export function planFacts(
   usdPerGb: number,
   today: Findings = findingsOf(plan.imported, usdPerGb, ['loss']),
 ): readonly Fact[] {
-  const figures = published(plan, usdPerGb);
+  const figures = planReportOf(plan, usdPerGb);
   const losses = today.sections.find(({ topic }) => topic === 'loss')?.facts ?? [];
   const own =
     plan.restart === null
@@ -43,9 +43,9 @@ export function planFacts(
           ...zoneFacts(plan, figures, losses),
         ]
       : restartFacts(plan, plan.restart);
-  const assumed = holding(assumptions(plan));
-  return holding([
-    ...proven(holding(own), 'plan', plan.imported),
+  const assumed = withoutFalse(assumptions(plan));
+  return withoutFalse([
+    ...downgradeUnproven(withoutFalse(own), 'plan', plan.imported),
     assumed.length > 0 && fact('unknown', ['plan.assumed'], assumed),
   ]);
 }
@@ -57,7 +57,7 @@ function refused({ refusal }: Plan): Fact | false {
   );
 }
 
-function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: Published): Fact | false {
+function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: PlanReport): Fact | false {
   // If the plan is stuck only when the disks are assumed fullest, the fact about space reports that instead.
   const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
   if (sure === null || sure.obstacle === null) return false;
@@ -71,7 +71,7 @@ function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: Publi
 }
 
 function order({ change: { remove, add, limit, replicas } }: Plan): Fact | false {
-  const first = holding([
+  const first = withoutFalse([
     add.length > 0 && 'add',
     replicas !== null && 'replicas',
     limit !== null && 'limit',
@@ -87,12 +87,12 @@ function order({ change: { remove, add, limit, replicas } }: Plan): Fact | false
 
 function moves(
   { replicas, mib, range, reasons, dropped, stores, refusal }: Plan,
-  figures: Published,
+  figures: PlanReport,
 ): Fact | false {
   if (figures.replicas === null) return fact('unknown', ['plan.moves-open', ...range]);
   if (refusal !== null && replicas + dropped === 0) return false;
   const targets = stores.filter(({ gets }) => gets > 0).sort((a, b) => b.gets - a.gets);
-  const ids = figures.stores.every(({ gets }) => gets !== null) ? ascending(idsOf(targets)) : [];
+  const ids = figures.stores.every(({ gets }) => gets !== null) ? sortedUnique(idsOf(targets)) : [];
   return fact(
     'note',
     replicas === 0 && dropped > 0
@@ -113,9 +113,9 @@ function moves(
 }
 
 /** Returns facts about new stores that PD will not fill. */
-function unused({ stores, changed, imported, isBalanced }: Plan): Maybe<Fact> {
+function unused({ stores, changed, imported, isBalanced }: Plan): ListWithFalse<Fact> {
   const added = stores.filter(({ is }) => is === 'new');
-  const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelled(id, changed));
+  const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelledStore(id, changed));
   const reserved = idsOf(empty.filter(isSpecialUse));
   const unwanted = empty.filter(
     (store) => !changed.rules.some(({ constraints }) => meetsConstraints(store, constraints)),
@@ -129,7 +129,7 @@ function unused({ stores, changed, imported, isBalanced }: Plan): Maybe<Fact> {
     ids.length > 0 && fact('risk', ['plan.stay-empty', ids], [why], { stores: ids });
   const noBalancing: Sentence = imported.settings.isHalted
     ? ['plan.halted']
-    : ['plan.no-balancing', runs('balance-region-scheduler', imported)];
+    : ['plan.no-balancing', runsScheduler('balance-region-scheduler', imported)];
   return [
     staying(reserved, ['plan.reserved', reserved]),
     staying(
@@ -167,7 +167,7 @@ function space(plan: Plan): Fact | false {
   const unknown = idsOf(growing.filter(({ after }) => after.used === null));
   if (unknown.length > 0)
     return fact('unknown', ['plan.no-disks', unknown], [['plan.room-assumed']], { stores: unknown });
-  const full = filling(plan);
+  const full = storesThatFillUp(plan);
   if (otherwise !== null) {
     const lacking = guessed.filter((id) => plan.imported.stores.has(id));
     return fact('unknown', ['plan.no-used', lacking], [full.length > 0 && ['plan.may-fill', full]], {
@@ -177,7 +177,7 @@ function space(plan: Plan): Fact | false {
   if (growing.length === 0) return false;
   const filled = growing.filter(({ id }) => full.includes(id));
   const { id, before, after } = must(
-    highest(filled.length > 0 ? filled : growing, (store) => store.after.used ?? 0),
+    maxBy(filled.length > 0 ? filled : growing, (store) => store.after.used ?? 0),
     'a store',
   );
   const used = after.used ?? 0;
@@ -197,7 +197,7 @@ function space(plan: Plan): Fact | false {
   );
 }
 
-function time(plan: Plan, figures: Published): Fact | false {
+function time(plan: Plan, figures: PlanReport): Fact | false {
   const { least, leastIfLarge, replicas, dropped, stuck, refusal } = plan;
   if (replicas + dropped === 0 || stuck.length > 0 || refusal !== null) return false;
   if (figures.least.ms === null) return fact('unknown', ['plan.time-open', leastIfLarge.ms]);
@@ -215,7 +215,7 @@ function time(plan: Plan, figures: Published): Fact | false {
 }
 
 /** Returns sentences on the limit that sets the plan's minimum time, and on how to raise that limit. */
-function deciding({ least: { limit, stores, perMinute }, changed }: Plan): Maybe<Sentence> {
+function deciding({ least: { limit, stores, perMinute }, changed }: Plan): ListWithFalse<Sentence> {
   if (limit === 'schedule-limit') return [['plan.schedule-limit', changed.settings.replicaLimit]];
   if (limit === 'snapshot-rate')
     return [['plan.snapshot-rate', SNAPSHOT_MIB_PER_S], stores.length > 0 && ['plan.receivers', stores]];
@@ -230,7 +230,7 @@ function deciding({ least: { limit, stores, perMinute }, changed }: Plan): Maybe
 
 function traffic(
   { mib, crossZoneMib, zones, isBalanced }: Plan,
-  { likelyCrossZoneMib: likely, usd }: Published,
+  { likelyCrossZoneMib: likely, usd }: PlanReport,
   price: number,
 ): Fact | false {
   if (mib === 0 || zones.length < 2) return false;

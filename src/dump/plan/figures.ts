@@ -2,26 +2,26 @@ import { type Disk, isInReserve } from '../../model/placement/score.ts';
 import { type ImportedCluster, isDead } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import type { Change } from './change.ts';
-import { type Layout, type Placed, type Reason, zonesThatStop } from './layout.ts';
+import type { ClusterChange } from './change.ts';
+import { type Layout, type PlannedRegion, type MoveReason, criticalZones } from './layout.ts';
 import { isStuck, obstacleOf } from './obstacle.ts';
-import { type Bound, leastTime, NO_BOUND } from './pace.ts';
+import { type MinDuration, minMoveDuration, NO_MIN_DURATION } from './pace.ts';
 import { restartRisks, type RestartRisks } from './restart.ts';
 
 /** What a change would do to the whole cluster. Sizes are MiB as PD counts them, before compression. */
-export interface Figures {
+export interface PlanFigures {
   /** The number of replicas that are copied to another store. `mib` is their size. */
   readonly replicas: number;
   readonly mib: number;
   /** The fewest and the most replicas copied in several tries. The count varies because PD picks the Regions to balance at random. */
   readonly range: readonly [number, number];
-  readonly reasons: Readonly<Partial<Record<Reason, number>>>;
+  readonly reasons: Readonly<Partial<Record<MoveReason, number>>>;
   /** Replicas that are removed without a replacement. */
   readonly dropped: number;
   /** The most data that can cross zones. `likelyCrossZoneMib` is how much does if no leader moves. */
   readonly crossZoneMib: number;
   readonly likelyCrossZoneMib: number;
-  readonly least: Bound;
+  readonly least: MinDuration;
   /** Regions that PD cannot bring into the state asked for. */
   readonly stuck: readonly number[];
   readonly obstacle: Sentence | null;
@@ -34,8 +34,8 @@ export interface StoreFigures {
   readonly id: number;
   readonly zone: string;
   readonly is: 'staying' | 'leaving' | 'new';
-  readonly before: Held;
-  readonly after: Held;
+  readonly before: StoreContents;
+  readonly after: StoreContents;
   readonly gets: number;
   /** True if PD considers the store low on space at some point, and stops sending it replicas. */
   readonly fills: boolean;
@@ -43,7 +43,7 @@ export interface StoreFigures {
   readonly isScarce: boolean;
 }
 
-export interface Held {
+export interface StoreContents {
   readonly replicas: number;
   readonly mib: number;
   /** The share of the store's disk that is in use; null if the texts do not say. */
@@ -61,27 +61,28 @@ export interface ZoneFigures {
 }
 
 /** The inputs of a plan: the change, and the cluster before and right after its commands. */
-export interface Setup {
+export interface PlanInputs {
   readonly imported: ImportedCluster;
   readonly changed: ImportedCluster;
-  readonly change: Change;
+  readonly change: ClusterChange;
 }
 
 /** Computes a plan's results from the final layout. `inSnapshot` is the bytes sent for each byte that PD counts. */
-export function figuresOf(layout: Layout, setup: Setup, inSnapshot: number): Figures {
+export function planFiguresOf(layout: Layout, setup: PlanInputs, inSnapshot: number): PlanFigures {
   const { sites, regions, reasons, dropped, crossZoneMib, likelyCrossZoneMib } = layout;
   const { imported, changed, change } = setup;
   const replicas = sum(sites, ({ gets }) => gets.replicas);
   const stuck = change.restartMs === null ? regions.filter((placed) => isStuck(layout, placed)) : [];
   // Prefer as the example a Region that blocks the removal of a store, which matters most to the operator.
-  const isKept = ({ copies }: Placed): boolean => copies.some(({ site }) => change.remove.includes(site.id));
+  const isKept = ({ copies }: PlannedRegion): boolean =>
+    copies.some(({ site }) => change.remove.includes(site.id));
   const example = stuck.find(isKept) ?? stuck[0];
   return {
     ...{ replicas, dropped, crossZoneMib, likelyCrossZoneMib },
     mib: sum(sites, ({ gets }) => gets.mib),
     range: [replicas, replicas],
     reasons: Object.fromEntries(reasons),
-    least: leastOf(layout, setup, inSnapshot),
+    least: minDurationOf(layout, setup, inSnapshot),
     stuck: stuck.map(({ region }) => region.id),
     obstacle: example === undefined ? null : obstacleOf(layout, example, changed.settings),
     stores: sites.map((site) => {
@@ -100,20 +101,20 @@ export function figuresOf(layout: Layout, setup: Setup, inSnapshot: number): Fig
   };
 }
 
-export function leastOf(
+export function minDurationOf(
   layout: Layout,
-  { imported, change: { restartMs } }: Setup,
+  { imported, change: { restartMs } }: PlanInputs,
   inSnapshot: number,
-): Bound {
+): MinDuration {
   const { replicaLimit, regionLimit } = imported.settings;
   if (restartMs === null)
-    return leastTime(
+    return minMoveDuration(
       layout,
       inSnapshot,
       Math.max(1, replicaLimit + (layout.reasons.has('balance') ? regionLimit : 0)),
     );
   const stores = idsOf(layout.sites).filter((id) => !isDead(id, imported));
-  return { ...NO_BOUND, limit: 'restart', stores, ms: stores.length * restartMs };
+  return { ...NO_MIN_DURATION, limit: 'restart', stores, ms: stores.length * restartMs };
 }
 
 function usedShare(disk: Disk | null): number | null {
@@ -123,7 +124,7 @@ function usedShare(disk: Disk | null): number | null {
 function zonesOf({ regions }: Layout, { zones }: ImportedCluster): readonly ZoneFigures[] {
   // A zone whose loss stops a Region after the change also did so at its last step, so `stoppedEver` includes that zone.
   const exposed = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
-  const afterwards = exposed.map(({ copies }) => zonesThatStop(copies, 'staysSilent'));
+  const afterwards = exposed.map(({ copies }) => criticalZones(copies, 'staysSilent'));
   return [...zones.keys()].filter(Boolean).map((zone) => {
     const ever = exposed.filter(({ stoppedEver }) => stoppedEver.includes(zone));
     return {

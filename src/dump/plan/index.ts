@@ -2,35 +2,35 @@ import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { Rng } from '../../base/rng.ts';
 import { isDefaultRule } from '../../model/placement/rules.ts';
-import { doubtOf } from '../doubt.ts';
-import { type ImportedCluster, runs } from '../cluster.ts';
+import { missingRulesWarning } from '../doubt.ts';
+import { type ImportedCluster, runsScheduler } from '../cluster.ts';
 import { idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { balance } from './balance.ts';
 import { parseChange } from './change.ts';
 import { changedCluster } from './changed.ts';
-import { type Holdings, holdingsOf } from './disks.ts';
-import { type Figures, figuresOf, leastOf, type Setup } from './figures.ts';
-import type { Bound } from './pace.ts';
-import { type Refusal, refusalOf } from './refusal.ts';
+import { type ClusterUsage, clusterUsageOf } from './disks.ts';
+import { type PlanFigures, planFiguresOf, minDurationOf, type PlanInputs } from './figures.ts';
+import type { MinDuration } from './pace.ts';
+import { type RefusedRemoval, refusalOf } from './refusal.ts';
 import { repair } from './repair.ts';
-import { firstLayout } from './start.ts';
+import { initialLayout } from './start.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /**
  * The predicted result of a change. If the texts lack `used_size`, the values assume the fullest possible disks. `published` withholds the
  * values that are uncertain.
  */
-export interface Plan extends Figures, Setup {
+export interface Plan extends PlanFigures, PlanInputs {
   /** True if the plan includes PD's balancing, which then also runs in the rehearsal. */
   readonly isBalanced: boolean;
-  readonly refusal: Refusal | null;
+  readonly refusal: RefusedRemoval | null;
   /** The stores for which the texts do not say how much disk space their replicas take. */
   readonly guessed: readonly number[];
   /** The results with the emptiest disks that the texts allow; null unless they lead to another verdict. */
-  readonly otherwise: Figures | null;
+  readonly otherwise: PlanFigures | null;
   /** The plan's minimum time with the largest snapshots that the texts allow. */
-  readonly leastIfLarge: Bound;
+  readonly leastIfLarge: MinDuration;
 }
 
 /** Balancing is repeated with other seeds until all tries together cover this many Regions. */
@@ -53,14 +53,17 @@ export function planOf(imported: ImportedCluster, text: string): Result<Plan, Se
   const setup = { imported, change, changed: changedCluster(imported, change) };
   const { regionLimit, isHalted } = imported.settings;
   const isBalanced =
-    change.add.length > 0 && regionLimit > 0 && !isHalted && runs('balance-region-scheduler', imported);
+    change.add.length > 0 &&
+    regionLimit > 0 &&
+    !isHalted &&
+    runsScheduler('balance-region-scheduler', imported);
 
-  const fullest = holdingsOf(setup.changed, 'all');
+  const fullest = clusterUsageOf(setup.changed, 'all');
   const guessed = [...fullest.byStore].flatMap(([id, { isGuessed }]) => (isGuessed ? [id] : []));
-  const emptiest = guessed.length === 0 ? fullest : holdingsOf(setup.changed, 'none');
+  const emptiest = guessed.length === 0 ? fullest : clusterUsageOf(setup.changed, 'none');
   const { leastIfLarge, ...worst } = tried(setup, isBalanced, fullest, emptiest.inSnapshot);
   // The size on disk matters to balancing, and to repair once a store fills.
-  const matters = fullest !== emptiest && (isBalanced || filling(worst).length > 0);
+  const matters = fullest !== emptiest && (isBalanced || storesThatFillUp(worst).length > 0);
   const best = matters ? tried(setup, isBalanced, emptiest, emptiest.inSnapshot) : worst;
   return ok({
     ...widened(worst, [worst, best]),
@@ -75,29 +78,29 @@ function whyNoPlan(imported: ImportedCluster): Sentence | null {
     return ['run.other-cluster'];
   if (isEveryStoreUp(imported) && lacksManyLeaders(imported)) return ['plan.unreported'];
   // If rules seem to be missing, refuse: under PD's default rule alone, the plan would treat the replicas of other rules as surplus.
-  return doubtOf(imported) || null;
+  return missingRulesWarning(imported) || null;
 }
 
 /** Computes the plan several times, and returns the median try. `inSnapshot` is the smallest size of snapshots that the texts allow. */
-function tried(setup: Setup, isBalanced: boolean, holdings: Holdings, inSnapshot: number) {
+function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, inSnapshot: number) {
   const { imported, changed, change } = setup;
   const count = isBalanced
     ? Math.max(1, Math.min(TRIES_MAX, Math.floor(TRIED_REGIONS / imported.regions.length)))
     : 1;
   const tries = Array.from({ length: count }, (_, seed) => {
-    const layout = firstLayout(imported, changed, holdings);
+    const layout = initialLayout(imported, changed, holdings);
     if (change.restartMs === null) repair(layout, changed.settings);
     if (isBalanced) balance(layout, changed.settings.tolerantSizeRatio, Rng.fromSeed(seed));
     return {
-      ...figuresOf(layout, setup, inSnapshot),
-      leastIfLarge: leastOf(layout, setup, holdings.inSnapshot),
+      ...planFiguresOf(layout, setup, inSnapshot),
+      leastIfLarge: minDurationOf(layout, setup, holdings.inSnapshot),
     };
   }).sort((a, b) => a.replicas - b.replicas);
   return widened(must(tries[count >> 1], 'the median try'), tries);
 }
 
 /** Returns `figures` with its bounds widened to hold for all tries. */
-function widened<F extends Figures>(figures: F, tries: readonly Figures[]): F {
+function widened<F extends PlanFigures>(figures: F, tries: readonly PlanFigures[]): F {
   return {
     ...figures,
     range: [Math.min(...tries.map(({ range }) => range[0])), Math.max(...tries.map(({ range }) => range[1]))],
@@ -107,18 +110,19 @@ function widened<F extends Figures>(figures: F, tries: readonly Figures[]): F {
 }
 
 /** Returns the stores that receive replicas until they are full. */
-export function filling({ stores }: Figures): number[] {
+export function storesThatFillUp({ stores }: PlanFigures): number[] {
   return idsOf(stores.filter(({ gets, fills }) => gets > 0 && fills));
 }
 
 /** Two counts of moves that differ by at most this share give the same verdict. */
 const CLOSE = 0.1;
 
-function isSameVerdict(a: Figures, b: Figures): boolean {
-  const reaches = (low: Figures, high: Figures): boolean => low.range[1] >= (1 - CLOSE) * high.range[0];
+function isSameVerdict(a: PlanFigures, b: PlanFigures): boolean {
+  const reaches = (low: PlanFigures, high: PlanFigures): boolean =>
+    low.range[1] >= (1 - CLOSE) * high.range[0];
   return (
     a.stuck.length === b.stuck.length &&
-    filling(a).join() === filling(b).join() &&
+    storesThatFillUp(a).join() === storesThatFillUp(b).join() &&
     reaches(a, b) &&
     reaches(b, a)
   );

@@ -1,14 +1,14 @@
 import { must } from '../../base/assert.ts';
 import { fitRegion, type RegionFit, type Replica } from '../../model/placement/fit.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
-import { add, unique } from '../lists.ts';
+import { addCount, unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { costOf } from '../store-limit.ts';
 import { isMajority } from '../voting.ts';
-import type { Site } from './site.ts';
+import type { PlannedStore } from './site.ts';
 
-export interface Copy extends Replica {
-  readonly site: Site;
+export interface PlannedReplica extends Replica {
+  readonly site: PlannedStore;
   /** True if the replica does not respond today, and so may not at any step of the plan. */
   readonly isSilent: boolean;
   /** True if the replica does not respond today and is not expected to come back. */
@@ -16,33 +16,33 @@ export interface Copy extends Replica {
 }
 
 /** A Region with its replicas at the current step of the plan. */
-export interface Placed {
+export interface PlannedRegion {
   readonly region: Region;
   /** True if the Region has a majority today. A Region without one is stopped already, and no loss can make that worse. */
   readonly works: boolean;
   readonly rules: readonly PlacementRule[];
-  copies: readonly Copy[];
-  fit: RegionFit<Copy> | null;
+  copies: readonly PlannedReplica[];
+  fit: RegionFit<PlannedReplica> | null;
   /** The zones whose loss would stop the Region before the change. `stoppedEver` has those of every step so far. */
   readonly stoppedAtFirst: readonly string[];
   stoppedEver: readonly string[];
 }
 
 /** Why a replica is copied. */
-export type Reason = 'leaving' | 'down' | 'missing' | 'isolation' | 'balance';
+export type MoveReason = 'leaving' | 'down' | 'missing' | 'isolation' | 'balance';
 
 /** The total cost and size of the replicas that must go to one of `sites`, whichever PD picks. */
-export interface Demand {
-  readonly sites: Set<Site>;
+export interface PlacementDemand {
+  readonly sites: Set<PlannedStore>;
   cost: number;
   mib: number;
 }
 
 /** The placement of all replicas during a plan. Replicas are added and removed instantly, and every step is counted. */
 export class Layout {
-  readonly reasons = new Map<Reason, number>();
+  readonly reasons = new Map<MoveReason, number>();
   /** The replicas that must be placed, keyed by the zones of the stores that could take them. */
-  readonly demands = new Map<string, Demand>();
+  readonly demands = new Map<string, PlacementDemand>();
   /** The data that crosses zones if no leader moves. `crossZoneMib` assumes instead that each snapshot comes from the worst place. */
   likelyCrossZoneMib = 0;
   crossZoneMib = 0;
@@ -51,13 +51,13 @@ export class Layout {
   dropped = 0;
 
   constructor(
-    readonly sites: readonly Site[],
-    readonly regions: readonly Placed[],
+    readonly sites: readonly PlannedStore[],
+    readonly regions: readonly PlannedRegion[],
   ) {}
 
-  fitOf(placed: Placed): RegionFit<Copy> {
+  fitOf(placed: PlannedRegion): RegionFit<PlannedReplica> {
     // Of equally well placed replicas, PD keeps the healthy ones. The plan also prefers the leader, and replicas on emptier stores.
-    const rank = ({ site, role, staysSilent }: Copy): number => {
+    const rank = ({ site, role, staysSilent }: PlannedReplica): number => {
       if (staysSilent) return 3;
       return site.isLost ? 2 : Number(role !== 'leader');
     };
@@ -69,7 +69,7 @@ export class Layout {
   }
 
   /** Returns the stores that could take a new replica of the Region. */
-  openTo({ copies }: Placed): Site[] {
+  openTo({ copies }: PlannedRegion): PlannedStore[] {
     return this.sites.filter((site) => site.takesReplicas && !copies.some((copy) => copy.site === site));
   }
 
@@ -77,9 +77,15 @@ export class Layout {
    * Copies a replica to the store in `choices` whose store limit allows it first, or among equals to the one with the lowest score. If
    * `old` is given, the new replica replaces it in one joint change.
    */
-  copy(placed: Placed, choices: readonly Site[], role: Copy['role'], reason: Reason, old: Copy | null): void {
+  copy(
+    placed: PlannedRegion,
+    choices: readonly PlannedStore[],
+    role: PlannedReplica['role'],
+    reason: MoveReason,
+    old: PlannedReplica | null,
+  ): void {
     const { mib } = placed.region;
-    const waits = ({ addsUntil }: Site): number => Math.max(addsUntil, old?.site.removesUntil ?? 0);
+    const waits = ({ addsUntil }: PlannedStore): number => Math.max(addsUntil, old?.site.removesUntil ?? 0);
     const site = choices.reduce((best, each) =>
       (waits(each) - waits(best) || each.score - best.score) < 0 ? each : best,
     );
@@ -87,15 +93,15 @@ export class Layout {
     const leader = leaderOf(placed);
     if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.likelyCrossZoneMib += mib;
     // Any voter may be the leader by the time of the move, and send the snapshot.
-    const mayCross = ({ site: sender, role: own }: Copy): boolean =>
+    const mayCross = ({ site: sender, role: own }: PlannedReplica): boolean =>
       own !== 'learner' && zones.some(({ zone }) => zone !== sender.zone || zone === '');
     if (placed.copies.some(mayCross)) this.crossZoneMib += mib;
     this.largestMib = Math.max(this.largestMib, mib);
-    add(this.reasons, reason, 1);
+    addCount(this.reasons, reason, 1);
     if (reason !== 'balance') this.demand(choices, zones, mib);
     site.get(mib);
     old?.site.give(mib);
-    const copy: Copy = {
+    const copy: PlannedReplica = {
       site,
       labels: site.labels,
       role: role === 'learner' ? role : 'follower',
@@ -105,14 +111,14 @@ export class Layout {
     const others = placed.copies.filter((each) => each !== old);
     // PD may just as well pick an equally good store in another zone, so record the risk of those choices too.
     for (const other of zones)
-      if (other.zone !== site.zone) expose(placed, [...others, { ...copy, site: other }]);
+      if (other.zone !== site.zone) recordCriticalZones(placed, [...others, { ...copy, site: other }]);
     this.set(placed, [...others, copy]);
   }
 
-  drop(placed: Placed, old: Copy): void {
+  drop(placed: PlannedRegion, old: PlannedReplica): void {
     this.dropped++;
     for (const orphan of this.fitOf(placed).orphans)
-      expose(
+      recordCriticalZones(
         placed,
         placed.copies.filter((each) => each !== orphan),
       );
@@ -124,17 +130,17 @@ export class Layout {
   }
 
   /** Replaces a Region's replicas. If the leader is gone, the first follower that is expected to respond becomes the leader. */
-  set(placed: Placed, copies: readonly Copy[]): void {
+  set(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
     const hasLeader = copies.some(({ role }) => role === 'leader');
     const heir = hasLeader
       ? undefined
       : copies.find(({ role, staysSilent }) => role === 'follower' && !staysSilent);
     placed.copies = copies.map((copy) => (copy === heir ? { ...copy, role: 'leader' } : copy));
     placed.fit = null;
-    expose(placed, placed.copies);
+    recordCriticalZones(placed, placed.copies);
   }
 
-  private demand(choices: readonly Site[], zones: readonly Site[], mib: number): void {
+  private demand(choices: readonly PlannedStore[], zones: readonly PlannedStore[], mib: number): void {
     const key = zones
       .map(({ zone }) => zone)
       .sort()
@@ -147,11 +153,11 @@ export class Layout {
   }
 }
 
-export function isLed({ copies }: Placed): boolean {
+export function hasPlannedLeader({ copies }: PlannedRegion): boolean {
   return copies.some(({ role }) => role === 'leader');
 }
 
-export function leaderOf({ copies }: Placed): Site {
+export function leaderOf({ copies }: PlannedRegion): PlannedStore {
   return must(
     copies.find(({ role }) => role === 'leader'),
     'the leader that sends the snapshot',
@@ -161,25 +167,25 @@ export function leaderOf({ copies }: Placed): Site {
 const NONE: readonly string[] = [];
 
 /** Returns the zones whose loss would leave these replicas without a majority of voters. */
-export function zonesThatStop(
-  copies: readonly Copy[],
+export function criticalZones(
+  copies: readonly PlannedReplica[],
   silence: 'isSilent' | 'staysSilent',
 ): readonly string[] {
   const voters = copies.filter(({ role }) => role !== 'learner');
-  const stops = ({ site: { zone } }: Copy): boolean =>
+  const stops = ({ site: { zone } }: PlannedReplica): boolean =>
     zone !== '' && !isMajority(voters, (voter) => !voter[silence] && voter.site.zone !== zone);
   return voters.some(stops) ? unique(voters.filter(stops).map(({ site }) => site.zone)) : NONE;
 }
 
 /** Returns one of `sites` for each zone among them. */
-function zonesAmong(sites: readonly Site[]): Site[] {
-  const found: Site[] = [];
+function zonesAmong(sites: readonly PlannedStore[]): PlannedStore[] {
+  const found: PlannedStore[] = [];
   for (const site of sites) if (!found.some(({ zone }) => zone === site.zone)) found.push(site);
   return found;
 }
 
 /** Records which zones' loss would stop the Region if it passed through the placement `copies`. */
-export function expose(placed: Placed, copies: readonly Copy[]): void {
-  const more = zonesThatStop(copies, 'isSilent').filter((zone) => !placed.stoppedEver.includes(zone));
+export function recordCriticalZones(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
+  const more = criticalZones(copies, 'isSilent').filter((zone) => !placed.stoppedEver.includes(zone));
   if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];
 }

@@ -1,13 +1,13 @@
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import { highest, idsOf, sum } from '../lists.ts';
-import { limitedMs } from '../store-limit.ts';
+import { maxBy, idsOf, sum } from '../lists.ts';
+import { minMsUnderLimits } from '../store-limit.ts';
 import { SECOND } from '../time.ts';
 import type { Layout } from './layout.ts';
-import type { Site } from './site.ts';
+import type { PlannedStore } from './site.ts';
 
 /** A lower bound on the time that a change takes, and the limit that sets it. */
-export interface Bound {
+export interface MinDuration {
   readonly ms: number;
   readonly limit: 'add-peer' | 'remove-peer' | 'snapshot-rate' | 'schedule-limit' | 'restart' | 'none';
   /** The stores that are at the deciding limit. For a store limit, `perMinute` is how many replicas per minute they allow together. */
@@ -18,25 +18,30 @@ export interface Bound {
 /** TiKV's default `snap-io-max-bytes-per-sec`, in MiB. No output of PD includes the real setting. */
 export const SNAPSHOT_MIB_PER_S = DEFAULT_CONFIG.store.snapshotBytesPerS / MIB;
 
-export const NO_BOUND: Bound = { ms: 0, limit: 'none', stores: [], perMinute: 0 };
+export const NO_MIN_DURATION: MinDuration = { ms: 0, limit: 'none', stores: [], perMinute: 0 };
 
 /**
- * Returns the minimum time of a plan's moves. `inSnapshot` is the bytes sent for each byte that PD counts, and `atOnce` is how many
+ * Returns the minimum time of a plan's moves. `inSnapshot` is the bytes sent for each byte that PD counts, and `runToCompletion` is how many
  * operators PD runs at a time.
  */
-export function leastTime(layout: Layout, inSnapshot: number, atOnce: number): Bound {
+export function minMoveDuration(layout: Layout, inSnapshot: number, atOnce: number): MinDuration {
   const { sites, reasons, largestMib } = layout;
   const staying = sites.filter(({ isLost }) => !isLost);
   const sendingMs = (mib: number, stores: number): number =>
     mib <= 0 ? 0 : (SECOND * mib * inSnapshot) / (stores * SNAPSHOT_MIB_PER_S);
   // The snapshot rate limits receiving too (tikv: components/raftstore/src/store/snap.rs).
-  const receiving = (targets: readonly Site[], cost: number, mib: number): Bound[] => [
+  const receiving = (targets: readonly PlannedStore[], cost: number, mib: number): MinDuration[] => [
     byStoreLimit('add-peer', targets, cost),
-    { ...NO_BOUND, limit: 'snapshot-rate', stores: idsOf(targets), ms: sendingMs(mib, targets.length) },
+    {
+      ...NO_MIN_DURATION,
+      limit: 'snapshot-rate',
+      stores: idsOf(targets),
+      ms: sendingMs(mib, targets.length),
+    },
   ];
   const demands = [...layout.demands.values()];
   const allMib = sum(sites, ({ gets }) => gets.mib);
-  const bounds: Bound[] = [
+  const bounds: MinDuration[] = [
     // Replicas that can go only to certain stores are bound by the limits of those stores.
     ...[
       ...demands.map((demand) => demand.sites),
@@ -64,16 +69,20 @@ export function leastTime(layout: Layout, inSnapshot: number, atOnce: number): B
       sum(staying, ({ gives }) => gives.cost),
     ),
     {
-      ...NO_BOUND,
+      ...NO_MIN_DURATION,
       limit: 'snapshot-rate',
       ms: Math.max(sendingMs(largestMib, 1), sendingMs(allMib, sites.filter(({ isDead }) => !isDead).length)),
     },
-    { ...NO_BOUND, limit: 'schedule-limit', ms: sendingMs(allMib, atOnce) },
+    { ...NO_MIN_DURATION, limit: 'schedule-limit', ms: sendingMs(allMib, atOnce) },
   ];
-  return highest([NO_BOUND, ...bounds], ({ ms }) => ms) ?? NO_BOUND;
+  return maxBy([NO_MIN_DURATION, ...bounds], ({ ms }) => ms) ?? NO_MIN_DURATION;
 }
 
-function byStoreLimit(limit: 'add-peer' | 'remove-peer', sites: readonly Site[], cost: number): Bound {
+function byStoreLimit(
+  limit: 'add-peer' | 'remove-peer',
+  sites: readonly PlannedStore[],
+  cost: number,
+): MinDuration {
   const limits = sites.map((site) => (limit === 'add-peer' ? site.addLimit : site.removeLimit));
-  return { limit, stores: idsOf(sites), perMinute: sum(limits, Number), ms: limitedMs(cost, limits) };
+  return { limit, stores: idsOf(sites), perMinute: sum(limits, Number), ms: minMsUnderLimits(cost, limits) };
 }

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { put } from '../../model/words/statement.ts';
-import { answerText, regionText, rowKey, type Sketch, storeText } from '../compose.ts';
+import { formatStatement } from '../../model/words/statement.ts';
+import { pdCtlOutput, regionText, rowKey, type ClusterSketch, storeText } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import { importedFrom } from '../testing.ts';
 import { english } from '../words/index.ts';
 import { parseChange } from './change.ts';
-import { config, planned } from './testing.ts';
+import { configShowText, planForTest } from './testing.ts';
 
 const ZONES = ['east', 'north', 'west'];
 
 /** Returns a cluster of three zones with `each` stores each, numbered zone by zone. Every Region has 200 MiB, and the leaders rotate. */
-function cluster(each: number, count: number, status: object = {}): Sketch {
+function cluster(each: number, count: number, status: object = {}): ClusterSketch {
   return {
     stores: ZONES.flatMap((zone, z) =>
       Array.from({ length: each }, (_, i) => ({
@@ -34,7 +34,7 @@ function cluster(each: number, count: number, status: object = {}): Sketch {
 
 describe('a plan', () => {
   test('sends the replicas of a store to its own zone, as fast as their store limits allow', () => {
-    const plan = planned(cluster(3, 9_000), 'remove 1');
+    const plan = planForTest(cluster(3, 9_000), 'remove 1');
     expect(plan.stores.map(({ gets }) => gets)).toEqual([0, 1_500, 1_500, 0, 0, 0, 0, 0, 0]);
     expect(plan).toMatchObject({
       replicas: 3_000,
@@ -50,24 +50,24 @@ describe('a plan', () => {
   });
 
   test('goes by the pasted limits, and by the snapshots where those are high', () => {
-    const limits = answerText('store limit', {
+    const limits = pdCtlOutput('store limit', {
       2: { 'add-peer': 60, 'remove-peer': 15 },
       3: { 'add-peer': 30, 'remove-peer': 15 },
     });
-    const plan = planned(cluster(3, 900), 'remove 1', limits);
+    const plan = planForTest(cluster(3, 900), 'remove 1', limits);
     expect([plan.stores[1]?.gets, plan.stores[2]?.gets, plan.least.perMinute]).toEqual([200, 100, 90]);
-    expect(planned(cluster(3, 900), 'remove 1; limit 5000').least.limit).toBe('snapshot-rate');
+    expect(planForTest(cluster(3, 900), 'remove 1; limit 5000').least.limit).toBe('snapshot-rate');
   });
 
   test('says when the replicas do not fit, and what PD gives up then', () => {
     const tight = cluster(2, 3_000, { capacity: '500GiB', available: '200GiB', used_size: '300GiB' });
-    const plan = planned(tight, 'remove 1');
+    const plan = planForTest(tight, 'remove 1');
     expect(plan.words).toMatch(/risk: Store \d fills up: its disk goes from 60 % to 80 %/);
     expect(plan.zones.find(({ zone }) => zone === 'north')).toMatchObject({
       before: 0,
       after: expect.toSatisfy((count: number) => count > 400),
     });
-    expect(planned(tight, 'remove 1', config({ 'isolation-level': 'zone' })).words).toMatch(
+    expect(planForTest(tight, 'remove 1', configShowText({ 'isolation-level': 'zone' })).words).toMatch(
       /broken: It cannot finish: store 1 keeps .* No room is left on/,
     );
   });
@@ -77,7 +77,7 @@ describe('a plan', () => {
     [
       cluster(2, 6),
       'remove zone=east',
-      config({ 'isolation-level': 'zone' }),
+      configShowText({ 'isolation-level': 'zone' }),
       'each of 3 replicas needs its own zone',
     ],
     [
@@ -86,11 +86,16 @@ describe('a plan', () => {
       '',
       'A rule asks for 5 replicas, each on a store of its own, and only 3 would be Up.',
     ],
-    [cluster(2, 6), 'remove 1', config({}, { 'replica-schedule-limit': 0 }), '`replica-schedule-limit` is 0'],
+    [
+      cluster(2, 6),
+      'remove 1',
+      configShowText({}, { 'replica-schedule-limit': 0 }),
+      '`replica-schedule-limit` is 0',
+    ],
     [
       cluster(2, 60),
       'add 3',
-      answerText('scheduler show', ['balance-leader-scheduler']),
+      pdCtlOutput('scheduler show', ['balance-leader-scheduler']),
       '`balance-region-scheduler` does not run',
     ],
     [cluster(2, 6), 'remove zone=east', '', 'The change leaves voters less isolated than they are today.'],
@@ -103,11 +108,11 @@ describe('a plan', () => {
     [cluster(2, 6), 'restart 45s', '', 'It takes at least 4 min 30 s.'],
     [cluster(2, 6), 'restart', '', 'At worst, if north dies while store 1 restarts, 3 Regions stop'],
   ])('names what stands in the way or is at risk (%#)', (sketch, text, more, expected) => {
-    expect(planned(sketch, text, ...(more === '' ? [] : [more])).words).toContain(expected);
+    expect(planForTest(sketch, text, ...(more === '' ? [] : [more])).words).toContain(expected);
   });
 
   test('fills new stores up to the others, less the tolerance of PD', () => {
-    const { stores, reasons } = planned(cluster(2, 3_000), 'add 3');
+    const { stores, reasons } = planForTest(cluster(2, 3_000), 'add 3');
     expect(Object.keys(reasons)).toEqual(['balance']);
     expect(stores.filter(({ is }) => is === 'new').map(({ zone }) => zone)).toEqual(ZONES);
     for (const { after } of stores) expect(Math.abs(after.replicas - 1_000)).toBeLessThanOrEqual(10);
@@ -116,7 +121,7 @@ describe('a plan', () => {
   test('a restart stops the Regions that have lost a voter already', () => {
     const sketch = cluster(2, 6);
     const stores = sketch.stores.map((store) => ({ ...store, state: store.id === 1 ? 'Down' : 'Up' }));
-    expect(planned({ ...sketch, stores }, 'restart').restart).toMatchObject({
+    expect(planForTest({ ...sketch, stores }, 'restart').restart).toMatchObject({
       regions: [100, 102, 104],
       stores: [3, 5],
     });
@@ -128,7 +133,7 @@ describe('a plan', () => {
       ...region,
       learners: [region.voters[0] === 1 ? 2 : 1],
     }));
-    expect(() => planned({ ...sketch, regions }, 'remove 3')).toThrow('placement-rules');
+    expect(() => planForTest({ ...sketch, regions }, 'remove 3')).toThrow('placement-rules');
   });
 });
 
@@ -137,7 +142,7 @@ describe('the text of a change', () => {
   const imported = importedFrom(storeText(sketch), regionText(sketch));
   const read = (text: string) => {
     const change = parseChange(text, imported);
-    if (!change.ok) return put(change.error, english);
+    if (!change.ok) return formatStatement(change.error, english);
     const { remove, add, replicas, limit, restartMs } = change.value;
     return [remove, add.map(({ labels }) => labels.get('zone')), replicas, limit, restartMs]
       .flat()
@@ -181,10 +186,10 @@ test('a rehearsal of any size fits into a run, and carries no name, address or l
     location_labels: ['zone', 'host'],
     label_constraints: [{ key: 'tenant', op: 'notIn', values: ['acme'] }],
   };
-  const plan = planned(
+  const plan = planForTest(
     sketch,
     'remove 1; add 1 zone=atlantis tenant=initech',
-    answerText('config placement-rules show', [rule]),
+    pdCtlOutput('config placement-rules show', [rule]),
   );
   const { scenario } = simulationOf(plan.imported, { plan });
   expect(plan.least.ms).toBeGreaterThan(3_600_000);

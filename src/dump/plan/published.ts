@@ -1,14 +1,14 @@
 import { samePlain } from '../../base/same.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { Figures } from './figures.ts';
+import type { PlanFigures } from './figures.ts';
 import type { Plan } from './index.ts';
 
-export type Published = ReturnType<typeof published>;
+export type PlanReport = ReturnType<typeof planReportOf>;
 
 /** Returns a plan's results as shown to users and in JSON. A value that the texts leave uncertain is null. */
-export function published(plan: Plan, usdPerGb: number) {
+export function planReportOf(plan: Plan, usdPerGb: number) {
   const { range, crossZoneMib, least, leastIfLarge, restart, refusal, guessed, otherwise } = plan;
-  const agreed = <T>(of: (figures: Figures) => T): T | null =>
+  const agreed = <T>(of: (figures: PlanFigures) => T): T | null =>
     otherwise === null || samePlain(of(plan), of(otherwise)) ? of(plan) : null;
   const ends = refusal === null && plan.stuck.length === 0;
   // If the size on disk is unknown and no store limit slows the change, its snapshots could take any time.

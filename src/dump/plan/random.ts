@@ -1,10 +1,10 @@
 import { Rng } from '../../base/rng.ts';
 import {
-  answerText,
+  pdCtlOutput,
   type RegionSketch,
   regionText,
   rowKey,
-  type Sketch,
+  type ClusterSketch,
   type StoreSketch,
   storeText,
 } from '../compose.ts';
@@ -102,12 +102,12 @@ export function randomChange(
   const sketch = isUneven
     ? withUnequalDisks(withLaggingPeers({ stores, regions }, rng), isTight, rng)
     : { stores, regions };
-  const text = storeText(sketch) + regionText(sketch) + answerText('config show', config);
+  const text = storeText(sketch) + regionText(sketch) + pdCtlOutput('config show', config);
   return { text, plan };
 }
 
 /** Gives one Region in ten a follower that lags or is down, unless the Region already has a replica on a dead store. */
-function withLaggingPeers({ stores, regions }: Sketch, rng: Rng): Sketch {
+function withLaggingPeers({ stores, regions }: ClusterSketch, rng: Rng): ClusterSketch {
   const dead = stores.find(({ state }) => state === 'Down')?.id ?? 0;
   return {
     stores,
@@ -120,7 +120,7 @@ function withLaggingPeers({ stores, regions }: Sketch, rng: Rng): Sketch {
 }
 
 /** Makes the stores differ in capacity, compression, foreign files and weight. With `isTight`, a change may fill some disks. */
-function withUnequalDisks({ stores, regions }: Sketch, isTight: boolean, rng: Rng): Sketch {
+function withUnequalDisks({ stores, regions }: ClusterSketch, isTight: boolean, rng: Rng): ClusterSketch {
   const any = (values: readonly number[]): number => values[rng.below(values.length)] ?? 1;
   const baseMib = isTight ? 0 : 300 * 1_024;
   const averageMib = (3 * sum(regions, ({ mib = 0 }) => mib)) / stores.length;

@@ -1,9 +1,9 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import type { Change } from './change.ts';
+import type { ClusterChange } from './change.ts';
 
-export interface Refusal {
+export interface RefusedRemoval {
   /** The stores that stay in service, although the change takes them out. */
   readonly stores: readonly number[];
   readonly why: Sentence;
@@ -15,8 +15,8 @@ export interface Refusal {
  */
 export function refusalOf(
   { stores, settings, evicted }: ImportedCluster,
-  { remove, add, replicas }: Change,
-): Refusal | null {
+  { remove, add, replicas }: ClusterChange,
+): RefusedRemoval | null {
   if (!settings.guardsDelete) return null;
   const wanted = replicas ?? settings.maxReplicas;
   let left = idsOf([...stores.values()].filter(({ state }) => state !== 'Offline' && state !== 'Tombstone'));

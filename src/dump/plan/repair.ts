@@ -2,20 +2,20 @@ import { storesToAdd, storesToImprove, storesToReplace } from '../../model/place
 import { isRuleSatisfied, type RuleFit } from '../../model/placement/fit.ts';
 import { isolationScore, labelOf } from '../../model/placement/labels.ts';
 import { allowsLeader, type PlacementRule } from '../../model/placement/rules.ts';
-import { type Repair, type Settings, settingAgainst } from '../settings.ts';
-import { type Copy, isLed, type Layout, type Placed } from './layout.ts';
-import type { Site } from './site.ts';
+import { type RepairKind, type ImportedSettings, settingThatBlocks } from '../settings.ts';
+import { type PlannedReplica, hasPlannedLeader, type Layout, type PlannedRegion } from './layout.ts';
+import type { PlannedStore } from './site.ts';
 
 /** The most repair steps for one Region. No Region needs this many; the cap stops rules that undo each other's work. */
 const STEPS_MAX = 40;
 
 /** Repairs each Region as PD's rule checker would, until no step is left (pd: pkg/schedule/checker/rule_checker.go). */
-export function repair(layout: Layout, settings: Settings): void {
+export function repair(layout: Layout, settings: ImportedSettings): void {
   if (settings.isHalted || settings.replicaLimit === 0) return;
   const isolated = new Map<PlacementRule, Set<string>>();
 
   for (const placed of layout.regions) {
-    if (!isLed(placed)) continue;
+    if (!hasPlannedLeader(placed)) continue;
     for (let steps = 0; steps < STEPS_MAX && step(layout, placed, isolated, settings); steps++);
   }
 }
@@ -24,19 +24,19 @@ export function repair(layout: Layout, settings: Settings): void {
  * Returns the kind of repair that moves replicas off a store. Without placement rules, the replica checker treats a Down store's replicas
  * only as down, never as leaving.
  */
-export const repairOf = ({ isDown }: Site): Repair => (isDown ? 'down' : 'leaving');
+export const repairKindOf = ({ isDown }: PlannedStore): RepairKind => (isDown ? 'down' : 'leaving');
 
 /** Makes one repair step on a Region. Returns false if there is nothing to do, or nothing can be done. */
 function step(
   layout: Layout,
-  placed: Placed,
+  placed: PlannedRegion,
   isolated: Map<PlacementRule, Set<string>>,
-  settings: Settings,
+  settings: ImportedSettings,
 ): boolean {
-  const may = (kind: Repair): boolean => settingAgainst(kind, settings) === null;
+  const may = (kind: RepairKind): boolean => settingThatBlocks(kind, settings) === null;
   const { fits, orphans } = layout.fitOf(placed);
   const spare = orphans.at(-1);
-  const isWell = (own: RuleFit<Copy>): boolean =>
+  const isWell = (own: RuleFit<PlannedReplica>): boolean =>
     isRuleSatisfied(own) && !own.replicas.some(({ staysSilent }) => staysSilent);
   if (spare !== undefined && may('surplus') && (orphans.length > 1 || fits.every(isWell))) {
     layout.drop(placed, spare);
@@ -56,23 +56,35 @@ function step(
  * sorts replicas that respond first (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves
  * on if it finds no target.
  */
-export function lostInTurn({ replicas }: RuleFit<Copy>, { usesRules }: Settings): Copy[] {
+export function replicasToReplace(
+  { replicas }: RuleFit<PlannedReplica>,
+  { usesRules }: ImportedSettings,
+): PlannedReplica[] {
   const lost = replicas
     .filter(({ site }) => site.isLost)
     .sort((a, b) => Number(a.site.isDead) - Number(b.site.isDead));
   return usesRules ? lost.slice(0, 1) : lost.reverse();
 }
 
-function replaceLost(layout: Layout, placed: Placed, own: RuleFit<Copy>, settings: Settings): boolean {
-  return lostInTurn(own, settings).some((old) => {
-    if (settingAgainst(repairOf(old.site), settings) !== null) return false;
+function replaceLost(
+  layout: Layout,
+  placed: PlannedRegion,
+  own: RuleFit<PlannedReplica>,
+  settings: ImportedSettings,
+): boolean {
+  return replicasToReplace(own, settings).some((old) => {
+    if (settingThatBlocks(repairKindOf(old.site), settings) !== null) return false;
     const choices = storesToReplace(own, old, layout.openTo(placed));
     if (choices.length > 0) layout.copy(placed, choices, old.role, old.site.isDead ? 'down' : 'leaving', old);
     return choices.length > 0;
   });
 }
 
-function addMissing(layout: Layout, placed: Placed, { rule, replicas }: RuleFit<Copy>): boolean {
+function addMissing(
+  layout: Layout,
+  placed: PlannedRegion,
+  { rule, replicas }: RuleFit<PlannedReplica>,
+): boolean {
   const choices = replicas.length < rule.count ? storesToAdd(rule, replicas, layout.openTo(placed)) : [];
   if (choices.length > 0)
     layout.copy(placed, choices, rule.role === 'learner' ? 'learner' : 'follower', 'missing', null);
@@ -80,16 +92,20 @@ function addMissing(layout: Layout, placed: Placed, { rule, replicas }: RuleFit<
 }
 
 /** Corrects the role of one replica. That moves no data, but decides who sends the snapshots and who counts in a majority. */
-function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }: RuleFit<Copy>): boolean {
+function changeRole(
+  layout: Layout,
+  placed: PlannedRegion,
+  { rule, wrongRole: [wrong] }: RuleFit<PlannedReplica>,
+): boolean {
   if (wrong === undefined || wrong.site.isLost || wrong.staysSilent) return false;
-  const setRoles = (roleOf: (copy: Copy) => Copy['role']): true => {
+  const setRoles = (roleOf: (copy: PlannedReplica) => PlannedReplica['role']): true => {
     layout.set(
       placed,
       placed.copies.map((copy) => ({ ...copy, role: roleOf(copy) })),
     );
     return true;
   };
-  const transferTo = (heir: Copy): true =>
+  const transferTo = (heir: PlannedReplica): true =>
     setRoles((copy) => {
       if (copy === heir) return 'leader';
       return copy.role === 'leader' ? 'follower' : copy.role;
@@ -115,8 +131,8 @@ function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }
  */
 function isolate(
   layout: Layout,
-  placed: Placed,
-  own: RuleFit<Copy>,
+  placed: PlannedRegion,
+  own: RuleFit<PlannedReplica>,
   isolated: Map<PlacementRule, Set<string>>,
 ): boolean {
   const { rule, replicas } = own;
@@ -139,7 +155,7 @@ function isolate(
 }
 
 /** Returns a cache key for the locations of the replicas. The values of the lowest label matter only if two of them are equal. */
-function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<Copy>): string {
+function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<PlannedReplica>): string {
   const paths = replicas.map((copy) => locationLabels.map((label) => labelOf(copy, label).toLowerCase()));
   const areApart =
     new Set(paths.map(String)).size === paths.length && paths.every((path) => path.at(-1) !== '');

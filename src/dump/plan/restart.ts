@@ -1,6 +1,13 @@
 import { type ImportedCluster, zoneOf } from '../cluster.ts';
-import { add, ascending, highest, idsOf, unique } from '../lists.ts';
-import { awaitedOf, hasMajority, isServing, standingOf, vitalOf, votersOf } from '../voting.ts';
+import { addCount, sortedUnique, maxBy, idsOf, unique } from '../lists.ts';
+import {
+  storesNeededToCommit,
+  hasMajority,
+  isServing,
+  replicaHealthOf,
+  storesNeededForMajority,
+  votersOf,
+} from '../voting.ts';
 
 /** The risks of a rolling restart. It moves no replica, but every Region in turn has one voter fewer. */
 export interface RestartRisks {
@@ -23,14 +30,14 @@ export function restartRisks(today: ImportedCluster): RestartRisks {
       return {
         id: region.id,
         serves,
-        vital: serves ? vitalOf(region, today) : [],
-        awaited: serves ? awaitedOf(region, today) : [],
+        vital: serves ? storesNeededForMajority(region, today) : [],
+        awaited: serves ? storesNeededToCommit(region, today) : [],
       };
     })
     .filter(({ serves, vital, awaited }) => !serves || vital.length + awaited.length > 0);
   return {
     regions: idsOf(causes),
-    stores: ascending(causes.flatMap(({ vital, awaited }) => [...vital, ...awaited])),
+    stores: sortedUnique(causes.flatMap(({ vital, awaited }) => [...vital, ...awaited])),
     stopped: idsOf(causes.filter(({ serves }) => !serves)),
     lagging: idsOf(causes.filter(({ serves, vital }) => serves && vital.length === 0)),
     worst: worstLoss(today),
@@ -41,7 +48,7 @@ function worstLoss(today: ImportedCluster): RestartRisks['worst'] {
   const zones = new Map([...today.stores.keys()].map((id) => [id, zoneOf(id, today)]));
   const stops = new Map<number, Map<string, number>>();
   for (const region of today.regions.filter((each) => hasMajority(each, today))) {
-    const living = votersOf(region).filter((id) => standingOf(id, region, today) !== 'silent');
+    const living = votersOf(region).filter((id) => replicaHealthOf(id, region, today) !== 'silent');
     const held = unique(living.map((id) => zones.get(id) ?? '')).filter(Boolean);
     for (const down of living) {
       const byZone = stops.get(down) ?? new Map<string, number>();
@@ -49,11 +56,11 @@ function worstLoss(today: ImportedCluster): RestartRisks['worst'] {
       const isFatal = (zone: string): boolean =>
         zone !== zones.get(down) &&
         !hasMajority(region, today, (id) => id === down || zones.get(id) === zone);
-      for (const zone of held.filter(isFatal)) add(byZone, zone, 1);
+      for (const zone of held.filter(isFatal)) addCount(byZone, zone, 1);
     }
   }
   const pairs = [...stops].flatMap(([store, byZone]) =>
     [...byZone].map(([zone, stop]) => ({ store, zone, stop })),
   );
-  return highest(pairs, ({ stop }) => stop) ?? null;
+  return maxBy(pairs, ({ stop }) => stop) ?? null;
 }

@@ -1,11 +1,11 @@
 import { idsOf } from '../lists.ts';
-import { underReplicationMode } from '../questions/dr-auto-sync.ts';
-import { type Fact, fact, holding, type Maybe, STATES } from '../questions/fact.ts';
+import { adjustForDrAutoSync } from '../questions/dr-auto-sync.ts';
+import { type Fact, fact, withoutFalse, type ListWithFalse, FACT_STATES } from '../questions/fact.ts';
 import type { Sentence } from '../words/index.ts';
 import { hasMajority } from '../voting.ts';
 import { RESTART_MS } from './change.ts';
 import type { Plan } from './index.ts';
-import type { Published } from './published.ts';
+import type { PlanReport } from './published.ts';
 import type { RestartRisks } from './restart.ts';
 
 /** The facts of a plan about Regions that would stop: on the loss of a zone, or during a rolling restart. */
@@ -18,9 +18,9 @@ const ABOUT_ZONES: ReadonlySet<Sentence[0]> = new Set(['dr.zone', 'dr.unknown', 
  */
 export function zoneFacts(
   { zones, stores, imported }: Plan,
-  figures: Published,
+  figures: PlanReport,
   losses: readonly Fact[],
-): Maybe<Fact> {
+): ListWithFalse<Fact> {
   if (zones.length < 2) return [];
   const stopped = imported.regions.filter((region) => !hasMajority(region, imported)).length;
   const besides: Sentence | false = stopped > 0 && ['loss.besides', stopped];
@@ -29,7 +29,7 @@ export function zoneFacts(
     const about = { regions, stores: idsOf(stores.filter((store) => store.zone === zone)) };
     if (figures.zones[i]?.meanwhile === null || figures.zones[i]?.after === null)
       return [fact(before > 0 ? 'risk' : 'unknown', ['plan.zone-open', zone, before], [besides], about)];
-    const more: Maybe<Sentence> = [
+    const more: ListWithFalse<Sentence> = [
       besides,
       meanwhile > before && after <= before && ['plan.passing'],
       after > before && ['plan.less-isolated'],
@@ -43,7 +43,7 @@ export function zoneFacts(
       ({ state, says, zone, outage }) =>
         state !== 'fine' && ((zone ?? outage?.zone) !== undefined || ABOUT_ZONES.has(says[0])),
     )
-    .sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
+    .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state));
   if (worst !== undefined)
     return [
       fact(worst.state, ['plan.zones-as-today'], [worst.says, ...worst.more], {
@@ -57,12 +57,12 @@ export function zoneFacts(
 export function restartFacts(
   { least, change, imported }: Plan,
   { regions, stores, stopped, lagging, worst }: RestartRisks,
-): Maybe<Fact> {
+): ListWithFalse<Fact> {
   const ms = change.restartMs ?? 0;
   const led = imported.regions.filter(({ leader }) => leader !== 0).length;
   const others = new Set([...stopped, ...lagging]);
   const stopping = regions.filter((id) => !others.has(id));
-  const [anyStore] = holding(underReplicationMode([fact('fine', ['all.any-store'])], imported));
+  const [anyStore] = withoutFalse(adjustForDrAutoSync([fact('fine', ['all.any-store'])], imported));
   return [
     stopped.length > 0 && fact('broken', ['plan.restart-stopped', stopped], [], { regions: stopped }),
     stopping.length > 0 &&

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { answerText, type RegionSketch, rowKey, type Sketch, type StoreSketch } from '../compose.ts';
+import { pdCtlOutput, type RegionSketch, rowKey, type ClusterSketch, type StoreSketch } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import { findingsOf } from '../questions/index.ts';
 import { MINUTE } from '../time.ts';
-import { config, planned } from './testing.ts';
+import { configShowText, planForTest } from './testing.ts';
 
 /** Tests plans for unhealthy or unequal clusters against values calculated without the planner. */
 
@@ -31,7 +31,7 @@ interface Shape {
  * Returns a cluster with zones a, b and c, and stores numbered zone by zone. Each Region has a voter in each zone, and the leaders rotate
  * among the zones.
  */
-function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, five }: Shape): Sketch {
+function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, five }: Shape): ClusterSketch {
   const ownOf = (id: number): Own => ({ ...all, ...own[id] });
   const zones = [0, 1, 2].map((zone) => Array.from({ length: each }, (_, i) => zone * each + i + 1));
   const dealt = zones.map((ids) =>
@@ -69,10 +69,10 @@ function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, fiv
 }
 
 const plan = (shape: Shape, text: string, ...more: string[]) =>
-  planned(
+  planForTest(
     cluster(shape),
     text,
-    ...(more.some((each) => each.includes('replication')) ? [] : [config({})]),
+    ...(more.some((each) => each.includes('replication')) ? [] : [configShowText({})]),
     ...more,
   );
 
@@ -81,7 +81,7 @@ const DOWN: Shape = { five: (voters) => ({ down: voters.slice(1, 2) }) };
 const LAGGING: Shape = { five: (voters) => ({ pending: voters.slice(1, 2) }) };
 const NO_MAJORITY: Shape = { five: (voters) => ({ down: voters.slice(1) }) };
 const DISCONNECTED: Shape = { own: { 3: { state: 'Disconnected' } } };
-const BY_ZONE = config({ 'isolation-level': 'zone' });
+const BY_ZONE = configShowText({ 'isolation-level': 'zone' });
 
 describe('what is wrong already', () => {
   test.each<[string, Shape, string, number]>([
@@ -147,9 +147,9 @@ describe('what is wrong already', () => {
 
 describe('what PD will not do', () => {
   test.each([
-    [config({}, { 'halt-scheduling': 'true' }), '`halt-scheduling` is true'],
+    [configShowText({}, { 'halt-scheduling': 'true' }), '`halt-scheduling` is true'],
     [
-      config({ 'enable-placement-rules': 'false' }, { 'enable-replace-offline-replica': 'false' }),
+      configShowText({ 'enable-placement-rules': 'false' }, { 'enable-replace-offline-replica': 'false' }),
       '`enable-replace-offline-replica` is false',
     ],
   ])('repair while it is switched off (%#)', (settings, why) => {
@@ -169,7 +169,7 @@ describe('what PD will not do', () => {
   });
 
   test('fill new stores that lack a label which the rule demands', () => {
-    const rules = answerText('config placement-rules show', [
+    const rules = pdCtlOutput('config placement-rules show', [
       {
         ...{ group_id: 'pd', id: 'default', role: 'voter', count: 3, location_labels: ['zone', 'host'] },
         label_constraints: [{ key: 'disk', op: 'in', values: ['ssd'] }],
@@ -290,7 +290,7 @@ describe('the least time', () => {
   });
 
   test('takes the pasted limit of an Offline store as it is', () => {
-    const limits = answerText('store limit', { 1: { 'add-peer': 15, 'remove-peer': 15 } });
+    const limits = pdCtlOutput('store limit', { 1: { 'add-peer': 15, 'remove-peer': 15 } });
     expect(Math.round(plan(wide('Offline'), 'replicas 3', limits).least.ms / MINUTE)).toBe(40);
     expect(plan(wide('Offline'), 'replicas 3').least.limit).toBe('add-peer');
   });

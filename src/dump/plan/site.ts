@@ -1,13 +1,13 @@
 import { isSpecialUse, type Labelled, type Labels } from '../../model/placement/labels.ts';
-import { type Disk, regionScore, type Scored } from '../../model/placement/score.ts';
+import { type Disk, regionScore, type ScoredStore } from '../../model/placement/score.ts';
 import { type ImportedCluster, isDead, isDown, zoneOf } from '../cluster.ts';
-import { labelled } from '../fit.ts';
-import { isLowOnSpace, isTarget } from '../room.ts';
-import type { Settings } from '../settings.ts';
-import { costOf, LIFTED, removalCostOf } from '../store-limit.ts';
-import { diskAt, type Holding } from './disks.ts';
+import { labelledStore } from '../fit.ts';
+import { isLowOnSpace, mayReceiveReplicas } from '../room.ts';
+import type { ImportedSettings } from '../settings.ts';
+import { costOf, LIFTED_STORE_LIMIT, removalCostOf } from '../store-limit.ts';
+import { diskAtSize, type StoreUsage } from './disks.ts';
 
-export interface Flow {
+export interface MoveTotals {
   replicas: number;
   mib: number;
   /** How much of the store limit these replicas use. */
@@ -15,7 +15,7 @@ export interface Flow {
 }
 
 /** A store, with what the plan has done to it so far. Sizes are MiB as PD counts them. */
-export class Site implements Labelled {
+export class PlannedStore implements Labelled {
   readonly labels: Labels;
   readonly zone: string;
   /** True if PD empties the store, because it is Offline or Down. */
@@ -26,8 +26,8 @@ export class Site implements Labelled {
   /** How many replicas per minute PD may add to the store. `removeLimit` is the same for removals. */
   readonly addLimit: number;
   readonly removeLimit: number;
-  readonly gets: Flow = { replicas: 0, mib: 0, cost: 0 };
-  readonly gives: Flow = { replicas: 0, mib: 0, cost: 0 };
+  readonly gets: MoveTotals = { replicas: 0, mib: 0, cost: 0 };
+  readonly gives: MoveTotals = { replicas: 0, mib: 0, cost: 0 };
   mib: number;
   replicas: number;
   score = 0;
@@ -37,26 +37,26 @@ export class Site implements Labelled {
 
   private readonly isTarget: boolean;
   private readonly weight: number;
-  private readonly settings: Settings;
-  private scored: Scored;
+  private readonly settings: ImportedSettings;
+  private scored: ScoredStore;
 
   /** `scoresDisks` is true if the disks of all stores are known. A score that includes a disk cannot be compared with one that does not. */
   constructor(
     readonly id: number,
-    readonly first: Holding,
+    readonly first: StoreUsage,
     imported: ImportedCluster,
     private readonly scoresDisks: boolean,
   ) {
     const store = imported.stores.get(id);
     const limits = imported.settings.usesStoreLimits ? imported.storeLimits.get(id) : undefined;
-    this.labels = labelled(id, imported).labels;
+    this.labels = labelledStore(id, imported).labels;
     this.zone = zoneOf(id, imported);
     this.isLost = store?.state !== 'Up';
     this.isDead = isDead(id, imported);
     this.isReserved = isSpecialUse(this);
-    this.addLimit = limits?.addPeer ?? LIFTED;
-    this.removeLimit = limits?.removePeer ?? LIFTED;
-    this.isTarget = store !== undefined && isTarget(store, imported);
+    this.addLimit = limits?.addPeer ?? LIFTED_STORE_LIMIT;
+    this.removeLimit = limits?.removePeer ?? LIFTED_STORE_LIMIT;
+    this.isTarget = store !== undefined && mayReceiveReplicas(store, imported);
     this.isDown = store !== undefined && isDown(store, imported);
     this.weight = store?.regionWeight ?? 1;
     this.settings = imported.settings;
@@ -66,7 +66,7 @@ export class Site implements Labelled {
   }
 
   get disk(): Disk | null {
-    return diskAt(this.first, this.mib);
+    return diskAtSize(this.first, this.mib);
   }
 
   get takesReplicas(): boolean {
@@ -75,11 +75,11 @@ export class Site implements Labelled {
 
   /** The time, in minutes, until which the moves so far have used up the store's `add-peer` limit. */
   get addsUntil(): number {
-    return this.addLimit >= LIFTED ? 0 : this.gets.cost / this.addLimit;
+    return this.addLimit >= LIFTED_STORE_LIMIT ? 0 : this.gets.cost / this.addLimit;
   }
 
   get removesUntil(): number {
-    return this.removeLimit >= LIFTED ? 0 : this.gives.cost / this.removeLimit;
+    return this.removeLimit >= LIFTED_STORE_LIMIT ? 0 : this.gives.cost / this.removeLimit;
   }
 
   /** Returns the score that PD expects the store to have with `deltaMib` more data. */
@@ -100,7 +100,7 @@ export class Site implements Labelled {
     this.count(this.gives, mib, -1, removalCostOf(mib, this.isDown));
   }
 
-  private count(flow: Flow, mib: number, sign: 1 | -1, cost: number): void {
+  private count(flow: MoveTotals, mib: number, sign: 1 | -1, cost: number): void {
     flow.replicas++;
     flow.mib += mib;
     flow.cost += cost;
@@ -109,7 +109,7 @@ export class Site implements Labelled {
     this.scored = this.measure();
   }
 
-  private measure(): Scored {
+  private measure(): ScoredStore {
     const scored = this.scoredAt(this.mib);
     this.score = regionScore(scored, this.settings);
     this.isFull = isLowOnSpace(this.disk, this.replicas, this.settings);
@@ -117,7 +117,11 @@ export class Site implements Labelled {
     return scored;
   }
 
-  private scoredAt(regionMib: number): Scored {
-    return { regionMib, weight: this.weight, disk: this.scoresDisks ? diskAt(this.first, regionMib) : null };
+  private scoredAt(regionMib: number): ScoredStore {
+    return {
+      regionMib,
+      weight: this.weight,
+      disk: this.scoresDisks ? diskAtSize(this.first, regionMib) : null,
+    };
   }
 }

@@ -3,29 +3,35 @@ import { roleOf } from '../fit.ts';
 import { unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { simulatedRules } from '../simulated-rules.ts';
-import { hasMajority, isServing, standingOf, votersOf } from '../voting.ts';
-import type { Holdings } from './disks.ts';
-import { type Copy, expose, Layout, type Placed } from './layout.ts';
-import { Site } from './site.ts';
+import { hasMajority, isServing, replicaHealthOf, votersOf } from '../voting.ts';
+import type { ClusterUsage } from './disks.ts';
+import { type PlannedReplica, recordCriticalZones, Layout, type PlannedRegion } from './layout.ts';
+import { PlannedStore } from './site.ts';
 
 /**
  * Returns the layout before any move, with the replicas where the imported cluster has them. `changed` must have the Regions of `today`, in
  * the same order.
  */
-export function firstLayout(today: ImportedCluster, changed: ImportedCluster, { byStore }: Holdings): Layout {
+export function initialLayout(
+  today: ImportedCluster,
+  changed: ImportedCluster,
+  { byStore }: ClusterUsage,
+): Layout {
   const scoresDisks = [...byStore].every(
     ([id, { disk }]) => disk !== null || changed.stores.get(id)?.state !== 'Up',
   );
-  const sites = new Map([...byStore].map(([id, first]) => [id, new Site(id, first, changed, scoresDisks)]));
+  const sites = new Map(
+    [...byStore].map(([id, first]) => [id, new PlannedStore(id, first, changed, scoresDisks)]),
+  );
   const rulesOf = simulatedRules(changed);
-  const regions = changed.regions.map((region, i): Placed => {
+  const regions = changed.regions.map((region, i): PlannedRegion => {
     const now = today.regions[i] ?? region;
     const leader = isServing(now, today) ? leaderOf(now, today) : undefined;
-    const copies = replicasOf(region).flatMap((id): Copy[] => {
+    const copies = replicasOf(region).flatMap((id): PlannedReplica[] => {
       const site = sites.get(id);
       if (site === undefined) return [];
-      const isSilent = standingOf(id, now, today) === 'silent';
-      const staysSilent = isSilent && standingOf(id, region, changed) === 'silent';
+      const isSilent = replicaHealthOf(id, now, today) === 'silent';
+      const staysSilent = isSilent && replicaHealthOf(id, region, changed) === 'silent';
       return [{ site, labels: site.labels, role: roleOf(id, leader, region.voters), isSilent, staysSilent }];
     });
     const works = hasMajority(now, today);
@@ -40,7 +46,7 @@ export function firstLayout(today: ImportedCluster, changed: ImportedCluster, { 
       stoppedEver: stopped,
     };
     // PD first completes a pending joint change, so the Region passes through its incoming configuration.
-    if (works && region.outgoing.length > 0) expose(placed, copies);
+    if (works && region.outgoing.length > 0) recordCriticalZones(placed, copies);
     return placed;
   });
   return new Layout([...sites.values()], regions);
@@ -49,7 +55,9 @@ export function firstLayout(today: ImportedCluster, changed: ImportedCluster, { 
 /** Returns a Region's leader. PD may still name a leader that has died, and then the first responding voter is taken as elected. */
 function leaderOf(region: Region, today: ImportedCluster): number | undefined {
   const { leader, voters } = region;
-  return [leader, ...voters].find((id) => voters.includes(id) && standingOf(id, region, today) !== 'silent');
+  return [leader, ...voters].find(
+    (id) => voters.includes(id) && replicaHealthOf(id, region, today) !== 'silent',
+  );
 }
 
 const NONE: readonly string[] = [];
@@ -57,7 +65,7 @@ const NONE: readonly string[] = [];
 function zonesThatStopToday(
   region: Region,
   today: ImportedCluster,
-  sites: ReadonlyMap<number, Site>,
+  sites: ReadonlyMap<number, PlannedStore>,
 ): readonly string[] {
   const stops = (zone: string): boolean =>
     zone !== '' && !hasMajority(region, today, (id) => sites.get(id)?.zone === zone);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { type RegionSketch, rowKey, type Sketch } from '../compose.ts';
+import { type RegionSketch, rowKey, type ClusterSketch } from '../compose.ts';
 import { findingsOf } from '../questions/index.ts';
-import { config, planned } from './testing.ts';
+import { configShowText, planForTest } from './testing.ts';
 
 /** Tests plans for random unhealthy and unequal clusters against a second calculation that shares no code with the planner. */
 
@@ -59,7 +59,7 @@ function draw(seed: number): { stores: Store[]; regions: RegionSketch[]; removed
   return { stores, regions, removed: any(ids.flat()) };
 }
 
-const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): Sketch => ({
+const sketchOf = ({ stores, regions }: ReturnType<typeof draw>): ClusterSketch => ({
   regions,
   stores: stores.map(({ id, zone, state, weight, capacity, free, each, held }) => ({
     ...{ id, state, labels: { zone, host: `h${id}` } },
@@ -88,7 +88,7 @@ function roomOf({ capacity, free, each, held }: Store): number {
 }
 
 const SEEDS = Array.from({ length: 120 }, (_, seed) => seed);
-const BY_ZONE = config({ 'isolation-level': 'zone' });
+const BY_ZONE = configShowText({ 'isolation-level': 'zone' });
 
 test('a restart is unsafe for just the Regions that some store’s absence stops @full', () => {
   const verdicts = SEEDS.map((seed) => {
@@ -98,7 +98,7 @@ test('a restart is unsafe for just the Regions that some store’s absence stops
       (region) => region.leader === 0 || stores.some(({ id }) => !works(region, stores, [id])),
     );
     const waiting = regions.filter((region) => !stopping.includes(region) && region.pending?.length === 1);
-    const { facts, json } = planned(sketchOf(cluster), 'restart', BY_ZONE);
+    const { facts, json } = planForTest(sketchOf(cluster), 'restart', BY_ZONE);
     expect(json.restart?.regions, `seed ${seed}`).toEqual(
       regions.filter((each) => stopping.includes(each) || waiting.includes(each)).map(({ id }) => id),
     );
@@ -113,7 +113,7 @@ test('a scale-in agrees about what stops and what fits, and is no calmer than th
   const verdicts = SEEDS.map((seed) => {
     const cluster = draw(seed);
     const { stores, regions, removed } = cluster;
-    const { json, facts, imported } = planned(sketchOf(cluster), `remove ${removed}`, BY_ZONE);
+    const { json, facts, imported } = planForTest(sketchOf(cluster), `remove ${removed}`, BY_ZONE);
     const losses = findingsOf(imported, 0, ['loss']).sections[0]?.facts ?? [];
     const joint = regions.filter(({ outgoing }) => outgoing?.length !== 0).length;
     const zones = ZONES.map((zone, z) => {

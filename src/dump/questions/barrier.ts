@@ -1,5 +1,5 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { ascending, idsOf, unique } from '../lists.ts';
+import { sortedUnique, idsOf, unique } from '../lists.ts';
 import type { StreamActor } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
@@ -16,7 +16,7 @@ const TIE = 0.02;
  * Finds the actor that holds up the barrier: of the actors that are busy themselves, the one in the oldest epoch. In an await-tree, a line
  * waits for the lines below it.
  */
-export function barrier({ actors }: ImportedCluster): Fact[] {
+export function barrierFacts({ actors }: ImportedCluster): Fact[] {
   if (actors.length === 0) return [];
   const busy = actors
     .flatMap((actor) => workOf(actor) ?? [])
@@ -28,7 +28,7 @@ export function barrier({ actors }: ImportedCluster): Fact[] {
   if (tied.length > 1) {
     const says: Sentence = tied.every((each) => STATE_STORE.test(each.call))
       ? ['barrier.shared', tied.length, ms]
-      : ['barrier.several', ascending(idsOf(tied)), ms];
+      : ['barrier.several', sortedUnique(idsOf(tied)), ms];
     const calls: Sentence = ['barrier.calls', unique(tied.map((each) => each.call)).join(', ')];
     return [fact('risk', says, [calls, ['barrier.among', actors.length]], { symptom: 'barrier' })];
   }

@@ -1,24 +1,24 @@
 import { MIB } from '../../model/settings/setting.ts';
-import { doubtOf } from '../doubt.ts';
-import { isDead, linesByRegion } from '../cluster.ts';
+import { missingRulesWarning } from '../doubt.ts';
+import { isDead, logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { rulesOfRegion } from '../fit.ts';
-import { ascending, groupBy, highest, sum, idsOf } from '../lists.ts';
+import { sortedUnique, groupBy, maxBy, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { dated } from './dated.ts';
-import { fact, holding } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import { adjustForAge } from './dated.ts';
+import { fact, withoutFalse } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { isFull } from '../room.ts';
-import { commits, hasMajority, silentOf, standingOf } from '../voting.ts';
+import { canCommit, hasMajority, silentStoresOf, replicaHealthOf } from '../voting.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /** Returns facts on the health of stores and Regions at the time when the texts were taken. */
-export function broken(imported: ImportedCluster): Maybe<Fact> {
+export function healthFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const { regions, whole } = imported;
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');
-  const ofRegions = holding(brokenRegions(imported));
-  const ofStores = holding(stores.map((store) => brokenStore(store, imported)));
+  const ofRegions = withoutFalse(brokenRegions(imported));
+  const ofStores = withoutFalse(stores.map((store) => brokenStore(store, imported)));
   const allUp =
     whole.has('store') &&
     ofStores.length === 0 &&
@@ -48,17 +48,17 @@ export function broken(imported: ImportedCluster): Maybe<Fact> {
 }
 
 function leaderless(imported: ImportedCluster): Fact | false {
-  const lines = linesByRegion('leaderless', imported);
-  const regions = ascending([...lines.keys()]);
-  const atMs = highest([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
+  const lines = logLinesByRegion('leaderless', imported);
+  const regions = sortedUnique([...lines.keys()]);
+  const atMs = maxBy([...lines.values()], (line) => line.atMs ?? 0)?.atMs ?? null;
   const found = fact('risk', ['log.leaderless', regions], [['log.leaderless-why']], {
     regions,
     symptom: 'down',
   });
-  return regions.length > 0 && dated(found, atMs, imported);
+  return regions.length > 0 && adjustForAge(found, atMs, imported);
 }
 
-function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
+function brokenRegions(imported: ImportedCluster): ListWithFalse<Fact> {
   const { storeDownMs } = imported.settings;
   const lost = idsOf(imported.regions.filter((region) => !hasMajority(region, imported)));
   const others = imported.regions.filter((region) => hasMajority(region, imported));
@@ -69,14 +69,14 @@ function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
     : [];
   const having = (of: (region: Region) => readonly number[]) => ({
     regions: idsOf(others.filter((region) => of(region).length > 0)),
-    stores: ascending(others.flatMap(of)),
+    stores: sortedUnique(others.flatMap(of)),
   });
-  const down = having((region) => silentOf(region, imported));
+  const down = having((region) => silentStoresOf(region, imported));
   const pending = having((region) =>
-    region.pending.filter((store) => standingOf(store, region, imported) === 'lags'),
+    region.pending.filter((store) => replicaHealthOf(store, region, imported) === 'lags'),
   );
-  const waiting = idsOf(others.filter((region) => !commits(region, imported)));
-  const downMs = highest(others, (region) => region.downMs)?.downMs ?? 0;
+  const waiting = idsOf(others.filter((region) => !canCommit(region, imported)));
+  const downMs = maxBy(others, (region) => region.downMs)?.downMs ?? 0;
   return [
     lost.length > 0 &&
       fact('broken', ['region.no-majority', lost], [['region.recover']], { regions: lost, symptom: 'down' }),
@@ -107,7 +107,7 @@ function brokenRegions(imported: ImportedCluster): Maybe<Fact> {
 function fewVoters(all: readonly Region[], imported: ImportedCluster): Fact[] {
   const wantedOf = (region: Region): number =>
     sum(rulesOfRegion(region, imported), ({ role, count }) => (role === 'learner' ? 0 : count));
-  const doubt = doubtOf(imported);
+  const doubt = missingRulesWarning(imported);
   const few = all.filter((region) => region.voters.length < wantedOf(region));
   return [...groupBy(few, wantedOf)].map(([wanted, group]) => {
     const regions = idsOf(group);

@@ -10,14 +10,14 @@ import type { Fact } from './fact.ts';
 const REPEAT_MS = 11 * MINUTE;
 
 /** What newer data says about the problem in a log line; null if it says nothing. */
-export type Evidence = 'over' | 'lasts' | null;
+export type NewerEvidence = 'over' | 'lasts' | null;
 
 /** Adjusts a fact for the age of its log line. The fact of an old line becomes a note, unless newer data confirms the problem. */
-export function dated(
+export function adjustForAge(
   found: Fact | false,
   atMs: number | null,
   { latestMs }: ImportedCluster,
-  evidence: Evidence = null,
+  evidence: NewerEvidence = null,
   repeatMs = REPEAT_MS,
 ): Fact | false {
   if (found === false || atMs === null) return found;
@@ -30,10 +30,10 @@ export function dated(
 }
 
 /**
- * Like `dated`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
+ * Like `adjustForAge`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
  * changefeeds have passed its time.
  */
-export function datedByCheckpoints(
+export function adjustForCheckpoints(
   found: Fact | false,
   { atMs, fields }: LogLine,
   imported: ImportedCluster,
@@ -45,7 +45,7 @@ export function datedByCheckpoints(
   const stuckMs = tsoMs(checkpointts ?? committs ?? resolvedts) ?? 0;
   const isOver =
     changefeeds.length > 0 && changefeeds.every(({ checkpointMs }) => checkpointMs >= (atMs ?? Infinity));
-  if (isOver) return dated(found, atMs, imported, 'over');
+  if (isOver) return adjustForAge(found, atMs, imported, 'over');
   const lasts = changefeed !== undefined && changefeeds.some(({ checkpointMs }) => checkpointMs <= stuckMs);
-  return dated(found, atMs, imported, lasts ? 'lasts' : null);
+  return adjustForAge(found, atMs, imported, lasts ? 'lasts' : null);
 }

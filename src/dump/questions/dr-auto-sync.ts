@@ -4,11 +4,11 @@ import { idsOf, unique } from '../lists.ts';
 import type { DrAutoSync } from '../placement.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** Facts about DR auto-sync. While the two sites are in sync, a write needs a voter in each site as well as a majority. */
 
-export function drAutoSync({ replicationMode: mode }: ImportedCluster): Fact | false {
+export function drAutoSyncFact({ replicationMode: mode }: ImportedCluster): Fact | false {
   if (mode === null) return false;
   const { primary, dr, state, waitStoreMs } = mode;
   if (state !== '' && state !== 'sync') return fact('risk', ['dr.behind', state]);
@@ -24,7 +24,10 @@ const ANY_STORES = new Map<Sentence[0], number>([
 ]);
 
 /** Corrects the loss facts for DR auto-sync, under which a loss that leaves a majority may still make writes wait. */
-export function underReplicationMode(losses: Maybe<Fact>, imported: ImportedCluster): Maybe<Fact> {
+export function adjustForDrAutoSync(
+  losses: ListWithFalse<Fact>,
+  imported: ImportedCluster,
+): ListWithFalse<Fact> {
   const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
   const sites = sitesOf(mode, imported);

@@ -1,7 +1,7 @@
 import type { Sentence } from '../words/index.ts';
 
 /** The states of a fact, the most urgent first. `note` is neither good nor bad. */
-export const STATES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
+export const FACT_STATES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
 
 /** The stores that fail in a simulated outage. */
 export interface Outage {
@@ -30,7 +30,7 @@ export const SYMPTOMS = {
 export type Symptom = keyof typeof SYMPTOMS;
 
 export interface Fact {
-  readonly state: (typeof STATES)[number];
+  readonly state: (typeof FACT_STATES)[number];
   readonly says: Sentence;
   /** Further sentences of the fact: the cause, and what to do. */
   readonly more: readonly Sentence[];
@@ -45,14 +45,15 @@ export interface Fact {
 }
 
 /** A list in which `false` marks an absent item, so that items can be written as `condition && …`. */
-export type Maybe<T> = readonly (T | false)[];
-export const holding = <T>(list: Maybe<T>): T[] => list.filter((each): each is T => each !== false);
+export type ListWithFalse<T> = readonly (T | false)[];
+export const withoutFalse = <T>(list: ListWithFalse<T>): T[] =>
+  list.filter((each): each is T => each !== false);
 
 export function fact(
   state: Fact['state'],
   says: Sentence,
-  more: Maybe<Sentence> = [],
+  more: ListWithFalse<Sentence> = [],
   about: Partial<Omit<Fact, 'state' | 'says' | 'more'>> = {},
 ): Fact {
-  return { state, says, more: holding(more), regions: [], stores: [], ...about };
+  return { state, says, more: withoutFalse(more), regions: [], stores: [], ...about };
 }

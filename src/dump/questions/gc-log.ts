@@ -1,42 +1,44 @@
-import { linesOf, newestLines } from '../cluster.ts';
+import { logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { highest } from '../lists.ts';
+import { maxBy } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
-import { MINUTE, momentMs, tsoMs } from '../time.ts';
+import { MINUTE, parseTimeMs, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { dated, datedByCheckpoints } from './dated.ts';
-import type { Evidence } from './dated.ts';
+import { adjustForAge, adjustForCheckpoints } from './dated.ts';
+import type { NewerEvidence } from './dated.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** TiDB's own entry among the safe points of services. */
-export const TIDB = 'gc_worker';
+export const TIDB_GC_SERVICE = 'gc_worker';
 /** Two GC rounds at the default tidb_gc_run_interval. */
 const ROUNDS_MS = 21 * MINUTE;
 /** A safe point older than this is unusual: the default GC life time and interval put it 20 minutes back. */
-export const USUAL_AGE_MS = 60 * MINUTE;
+export const OLD_SAFE_POINT_MS = 60 * MINUTE;
 
 /** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
-export function gcLog(imported: ImportedCluster): Maybe<Fact> {
-  const round = linesOf('gc-round', imported).at(-1);
+export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const round = logLinesOf('gc-round', imported).at(-1);
   const roundMs = tsoMs(round?.fields['safepoint']);
   const collectedMs = Math.max(roundMs ?? 0, tsoMs(imported.gcSafePoint) ?? 0);
   const tell = (
     line: LogLine,
     says: Sentence,
-    more: Maybe<Sentence>,
-    evidence: Evidence,
+    more: ListWithFalse<Sentence>,
+    evidence: NewerEvidence,
     state: Fact['state'],
-  ) => dated(fact(state, says, more, { symptom: 'gc' }), line.atMs, imported, evidence, ROUNDS_MS);
-  const untilRound = ({ atMs }: LogLine): Evidence =>
+  ) => adjustForAge(fact(state, says, more, { symptom: 'gc' }), line.atMs, imported, evidence, ROUNDS_MS);
+  const untilRound = ({ atMs }: LogLine): NewerEvidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
-  const ofBlocker = (heldMs: number, isSession: boolean): Evidence => {
+  const ofBlocker = (heldMs: number, isSession: boolean): NewerEvidence => {
     // A session holds back TiDB's own safe point; a service holds back only the GC safe point.
-    const ownMs = isSession ? (imported.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
+    const ownMs = isSession
+      ? (imported.safePoints.find(({ service }) => service === TIDB_GC_SERVICE)?.atMs ?? 0)
+      : 0;
     if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
     return Math.max(ownMs, tsoMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
   };
-  const last = (kind: LogLine['kind']): LogLine[] => linesOf(kind, imported).slice(-1);
+  const last = (kind: LogLine['kind']): LogLine[] => logLinesOf(kind, imported).slice(-1);
 
   const blocked = (['gc-session', 'gc-service', 'gc-blocked'] as const).flatMap(last).map((line) => {
     const { globalminstartts, minsafepoint, newtxnsafepoint, blockerdesc = '' } = line.fields;
@@ -57,19 +59,19 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
     ...blocked,
     // TiDB also logs a skipped round when a session or a service blocks GC, so report it only if nothing blocks.
     ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
-      const ms = momentMs(line.fields['lastsafepoint'] ?? '');
+      const ms = parseTimeMs(line.fields['lastsafepoint'] ?? '');
       return tell(line, ['gc.skipped'], [ms !== null && ['gc.stays', ms]], untilRound(line), 'note');
     }),
     ...last('gc-off').map((line) => tell(line, ['gc.off'], [], untilRound(line), 'risk')),
     ...last('gc-failed').map((line) => {
-      const sent = linesOf('gc-round', imported).findLast(({ message }) => message.includes('sent'));
+      const sent = logLinesOf('gc-round', imported).findLast(({ message }) => message.includes('sent'));
       const isOver = (sent?.atMs ?? 0) > (line.atMs ?? Infinity);
       return tell(line, ['gc.failed'], [['gc.failed-why']], isOver ? 'over' : null, 'broken');
     }),
     ...last('gc-busy').map((line) => {
-      const first = highest([round, linesOf('gc-busy', imported)[0]], (each) => each?.atMs ?? 0);
+      const first = maxBy([round, logLinesOf('gc-busy', imported)[0]], (each) => each?.atMs ?? 0);
       const ms = Math.max(0, (line.atMs ?? 0) - (first?.atMs ?? 0));
-      return tell(line, ['gc.busy', ms], [], untilRound(line), ms > USUAL_AGE_MS ? 'risk' : 'note');
+      return tell(line, ['gc.busy', ms], [], untilRound(line), ms > OLD_SAFE_POINT_MS ? 'risk' : 'note');
     }),
   ];
   const ageMs = (round?.atMs ?? 0) - (roundMs ?? 0);
@@ -79,9 +81,9 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
       fact(
         'note',
         ['gc.round', round.atMs ?? 0, roundMs ?? 0],
-        [ageMs > USUAL_AGE_MS && troubles.length === 0 && ['gc.old', ageMs]],
+        [ageMs > OLD_SAFE_POINT_MS && troubles.length === 0 && ['gc.old', ageMs]],
       ),
-    ...newestLines('gc-lost', ['changefeed'], imported).map((line) => lost(line, imported)),
+    ...newestLogLines('gc-lost', ['changefeed'], imported).map((line) => lost(line, imported)),
   ];
 }
 
@@ -92,15 +94,19 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
 function lost(line: LogLine, imported: ImportedCluster): Fact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
   const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';
-  const found = lostChangefeed(id, code, tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]));
+  const found = lostChangefeedFact(
+    id,
+    code,
+    tsoMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]),
+  );
   const changefeed = imported.changefeeds.find((each) => each.id === id);
   if (changefeed?.error.includes(code) === true) return false;
   return (changefeed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
-    ? datedByCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
-    : dated(found, line.atMs, imported, 'lasts');
+    ? adjustForCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
+    : adjustForAge(found, line.atMs, imported, 'lasts');
 }
 
-export function lostChangefeed(id: string, code: string, checkpointMs: number | null): Fact {
+export function lostChangefeedFact(id: string, code: string, checkpointMs: number | null): Fact {
   return fact(
     'broken',
     [code.includes('TTL') ? 'gc.feed-expired' : 'gc.feed-lost', id],

@@ -1,12 +1,12 @@
-import { linesOf } from '../cluster.ts';
+import { logLinesOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { compareText, groupBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
-import { DAY, MINUTE, plausible, SECOND, tsoMs } from '../time.ts';
+import { DAY, MINUTE, plausibleTimeOrNull, SECOND, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, holding } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
-import { gcLog, lostChangefeed, TIDB, USUAL_AGE_MS } from './gc-log.ts';
+import { fact, withoutFalse } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
+import { gcLogFacts, lostChangefeedFact, TIDB_GC_SERVICE, OLD_SAFE_POINT_MS } from './gc-log.ts';
 import { hasRecovered } from './lag.ts';
 
 /** Defaults of TiCDC's gc-ttl and of tidb_gc_life_time. */
@@ -15,9 +15,9 @@ const LIFE_TIME_MS = 10 * MINUTE;
 const LAPSES_MAX = 3;
 
 /** Returns facts on who keeps old versions from being garbage collected, and until when. */
-export function gc(imported: ImportedCluster): Maybe<Fact> {
-  const logged = groupBy(linesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
-  const ofLog = holding(gcLog(imported));
+export function gcFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const logged = groupBy(logLinesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
+  const ofLog = withoutFalse(gcLogFacts(imported));
   return [
     ...ofLog,
     ...safePoints(
@@ -38,7 +38,7 @@ const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] :
 function safePoints(
   { safePoints: all, gcSafePoint, latestMs, whole }: ImportedCluster,
   isExplained: boolean,
-): Maybe<Fact> {
+): ListWithFalse<Fact> {
   if (!whole.has('service-gc-safepoint'))
     return all.map(({ service, atMs }) => fact('unknown', ['gc.point', service, atMs], [['gc.part']]));
   const expired = all.filter(({ expiresMs }) => (expiresMs ?? Infinity) < (latestMs ?? 0));
@@ -46,7 +46,7 @@ function safePoints(
     .filter((point) => !expired.includes(point))
     .sort((a, b) => a.atMs - b.atMs || compareText(a.tso, b.tso));
   const [lowest] = points;
-  const holders = points.filter(({ tso, service }) => tso === lowest?.tso && service !== TIDB);
+  const holders = points.filter(({ tso, service }) => tso === lowest?.tso && service !== TIDB_GC_SERVICE);
   // A safe point of 0 was never set, so it has no age and no distance from others.
   const lowestMs = lowest?.atMs ?? 0;
   const ageMs = (latestMs ?? 0) - (lowestMs || Infinity);
@@ -59,10 +59,10 @@ function safePoints(
       : holders.length === 0 &&
         !isExplained &&
         fact(
-          ageMs > USUAL_AGE_MS ? 'unknown' : 'fine',
+          ageMs > OLD_SAFE_POINT_MS ? 'unknown' : 'fine',
           ['gc.tidb', lowest.atMs],
           [
-            ageMs > USUAL_AGE_MS ? ['gc.old', ageMs] : [lowestMs === 0 ? 'gc.unset' : 'gc.life-time'],
+            ageMs > OLD_SAFE_POINT_MS ? ['gc.old', ageMs] : [lowestMs === 0 ? 'gc.unset' : 'gc.life-time'],
             gcSafePoint === '0' && ['gc.not-run'],
           ],
         ),
@@ -70,7 +70,7 @@ function safePoints(
       .filter(({ tso }) => tso !== lowest?.tso)
       .map(({ service, atMs, expiresMs }) =>
         fact('fine', lowestMs === 0 ? ['gc.point', service, atMs] : ['gc.later', service, atMs - lowestMs], [
-          service !== TIDB && expiry(expiresMs),
+          service !== TIDB_GC_SERVICE && expiry(expiresMs),
         ]),
       ),
     ...expired.map(({ service, expiresMs }) => fact('note', ['gc.expired', service, expiresMs ?? 0])),
@@ -90,15 +90,16 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact
   const nowMs = imported.latestMs ?? 0;
   const runs = state === 'normal' || hasRecovered(changefeed);
   const collectedMs = tsoMs(imported.gcSafePoint);
-  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error)) return lostChangefeed(id, error, checkpointMs);
+  if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error))
+    return lostChangefeedFact(id, error, checkpointMs);
   // A running changefeed behind the GC safe point is not reported as lost: its status may simply be the older paste.
-  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostChangefeed(id, '', checkpointMs);
+  if (!runs && (collectedMs ?? 0) > checkpointMs) return lostChangefeedFact(id, '', checkpointMs);
   const holds = runs
     ? nowMs - checkpointMs > LIFE_TIME_MS
     : ['stopped', 'warning', 'pending', 'error', 'failed'].includes(state);
   if (!holds) return false;
   const untilMs = checkpointMs + TTL_MS;
-  const more: Maybe<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
+  const more: ListWithFalse<Sentence> = [['gc.ttl'], state === 'failed' && ['gc.failed-holds']];
   if (nowMs <= untilMs) return fact('risk', ['gc.feed', id, checkpointMs, untilMs], more, { symptom: 'gc' });
   const isKept = collectedMs !== null && collectedMs <= checkpointMs;
   return fact('broken', ['gc.feed-late', id, untilMs], [isKept && ['gc.not-yet', collectedMs], ...more], {
@@ -108,7 +109,8 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact
 
 /** Returns the fact on a service's safe point and its lapses, from the lines in which PD logs each renewal. */
 function renewals(service: string, lines: readonly LogLine[]): Fact | false {
-  const endOf = (line?: LogLine): number | null => plausible(Number(line?.fields['expireat']) * SECOND);
+  const endOf = (line?: LogLine): number | null =>
+    plausibleTimeOrNull(Number(line?.fields['expireat']) * SECOND);
   const atMs = tsoMs(lines.at(-1)?.fields['safepoint']);
   if (atMs === null) return false;
   const lapses = lines.flatMap((line, i): Sentence[] => {

@@ -1,23 +1,23 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { groupBy, highest, idsOf, sum } from '../lists.ts';
+import { groupBy, maxBy, idsOf, sum } from '../lists.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** A store counts as hot if its traffic exceeds the mean by this factor. */
 const SKEW = 1.5;
 
 /** Returns facts on the busiest store in each list of hot spots, and on whether one Region or several cause its load. */
-export function hot(imported: ImportedCluster): Maybe<Fact> {
+export function hotSpotFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const lists = [...groupBy(imported.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
   return [
     imported.settings.hotLimit === 0 && fact('risk', ['hot.no-limit']),
     ...lists.map((list) => {
-      const { store, of, bytes, regions } = highest(list, (each) => each.bytes) ?? list[0];
+      const { store, of, bytes, regions } = maxBy(list, (each) => each.bytes) ?? list[0];
       if (bytes === 0) return false;
       const all = sum(list, (each) => each.bytes);
       const standsOut = bytes * list.length > SKEW * all;
       const about = { stores: [store], regions: idsOf(regions ?? []), symptom: 'hot' } as const;
-      const top = highest(regions ?? [], (each) => each.bytes);
+      const top = maxBy(regions ?? [], (each) => each.bytes);
       if (top !== undefined && 2 * top.bytes > bytes && (standsOut || list.length === 1))
         return fact('risk', ['hot.one', top.id, store, of, top.bytes, bytes], [['hot.split']], about);
       return fact(

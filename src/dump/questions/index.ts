@@ -1,32 +1,32 @@
-import { unplaced } from '../cluster.ts';
+import { missingZonesNote } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { unique } from '../lists.ts';
-import type { Kind } from '../read/reading.ts';
+import type { ContentKind } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { withAddresses } from './addresses.ts';
-import { barrier } from './barrier.ts';
-import { broken } from './broken.ts';
-import { underReplicationMode } from './dr-auto-sync.ts';
-import { fact, holding, STATES } from './fact.ts';
+import { barrierFacts } from './barrier.ts';
+import { healthFacts } from './broken.ts';
+import { adjustForDrAutoSync } from './dr-auto-sync.ts';
+import { fact, withoutFalse, FACT_STATES } from './fact.ts';
 import type { Fact } from './fact.ts';
-import { gc } from './gc.ts';
-import { hot } from './hot.ts';
-import { instances } from './instances.ts';
-import { lag } from './lag.ts';
-import { layout } from './layout.ts';
-import { leaders } from './leaders.ts';
-import { assumptions, listed, someStores } from './listed.ts';
-import { members } from './loss-members.ts';
-import { loss } from './loss.ts';
-import { merges } from './merges.ts';
-import { offline } from './offline.ts';
-import { operators } from './operators.ts';
-import { placement } from './placement.ts';
-import { restart } from './restart.ts';
-import { slow } from './slow.ts';
-import { traffic, USD_PER_GB } from './traffic.ts';
-import { proven } from './unproven.ts';
-import { warnings } from './warnings.ts';
+import { gcFacts } from './gc.ts';
+import { hotSpotFacts } from './hot.ts';
+import { instanceFacts } from './instances.ts';
+import { lagFacts } from './lag.ts';
+import { layoutFacts } from './layout.ts';
+import { leaderFacts } from './leaders.ts';
+import { assumptions, listedRegionFacts, listedStoresFact } from './listed.ts';
+import { pdMemberFacts } from './loss-members.ts';
+import { lossFacts } from './loss.ts';
+import { mergeFacts } from './merges.ts';
+import { offlineStoreFacts } from './offline.ts';
+import { operatorFacts } from './operators.ts';
+import { placementFacts } from './placement.ts';
+import { restartScanFacts } from './restart.ts';
+import { slowStoreFacts } from './slow.ts';
+import { trafficFacts, USD_PER_GB } from './traffic.ts';
+import { downgradeUnproven } from './unproven.ts';
+import { logWarningFacts } from './warnings.ts';
 
 /** Options for computing the facts of a topic. With `isTroubleOnly`, a topic may skip costly facts that can be neither broken nor a risk. */
 interface Asking {
@@ -36,30 +36,30 @@ interface Asking {
 
 /** The functions that compute each topic's facts, the most important topic first. Each topic has its own file. */
 const TOPICS = {
-  layout,
+  layout: layoutFacts,
   broken: (imported: ImportedCluster) => [
-    ...broken(imported),
-    ...members(imported),
-    ...instances(imported),
-    someStores(imported),
+    ...healthFacts(imported),
+    ...pdMemberFacts(imported),
+    ...instanceFacts(imported),
+    listedStoresFact(imported),
   ],
-  offline,
+  offline: offlineStoreFacts,
   loss: (imported: ImportedCluster, { isTroubleOnly }: Asking) =>
-    underReplicationMode(loss(imported, isTroubleOnly), imported),
-  placement,
-  listed,
-  lag,
-  gc,
-  barrier,
-  slow,
-  restart,
-  leaders,
-  hot,
-  operators,
-  merges: (imported: ImportedCluster, { isTroubleOnly }: Asking) => merges(imported, isTroubleOnly),
+    adjustForDrAutoSync(lossFacts(imported, isTroubleOnly), imported),
+  placement: placementFacts,
+  listed: listedRegionFacts,
+  lag: lagFacts,
+  gc: gcFacts,
+  barrier: barrierFacts,
+  slow: slowStoreFacts,
+  restart: restartScanFacts,
+  leaders: leaderFacts,
+  hot: hotSpotFacts,
+  operators: operatorFacts,
+  merges: (imported: ImportedCluster, { isTroubleOnly }: Asking) => mergeFacts(imported, isTroubleOnly),
   traffic: (imported: ImportedCluster, { usdPerGb, isTroubleOnly }: Asking) =>
-    isTroubleOnly ? [] : traffic(imported, usdPerGb),
-  warnings,
+    isTroubleOnly ? [] : trafficFacts(imported, usdPerGb),
+  warnings: logWarningFacts,
 };
 
 const ALL_TOPICS = Object.keys(TOPICS) as (keyof typeof TOPICS)[];
@@ -89,7 +89,7 @@ export function findingsOf(imported: ImportedCluster, usdPerGb = USD_PER_GB, top
 }
 
 /** Returns only the facts that are broken or a risk, and the unknown ones about health and losses. */
-export function troubleOf(imported: ImportedCluster): Findings {
+export function troubleFindingsOf(imported: ImportedCluster): Findings {
   const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isTroubleOnly: true });
   const sections = all.sections.flatMap(({ topic, facts }) => {
     const kept = facts.filter(
@@ -110,9 +110,9 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
     .filter((topic) => !imported.isInvented || OF_LAYOUT.includes(topic))
     .map((topic): Section => ({
       topic,
-      facts: mostUrgent(proven(holding(TOPICS[topic](imported, asking)), topic, imported)).map((each) =>
-        withAddresses(each, imported),
-      ),
+      facts: mostUrgent(
+        downgradeUnproven(withoutFalse(TOPICS[topic](imported, asking)), topic, imported),
+      ).map((each) => withAddresses(each, imported)),
     }))
     .filter(({ facts }) => facts.length > 0)
     .sort((a, b) => isBroken(b) - isBroken(a));
@@ -120,7 +120,7 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
     fact('unknown', says),
   );
   return {
-    summary: holding<Sentence>([
+    summary: withoutFalse<Sentence>([
       stores.size > 0 && ['read.stores', stores.size, whole.has('store')],
       zoneLabel !== null && ['read.zones', zones.size - Number(zones.has('')), zoneLabel],
       imported.members.length > 0 && ['read.members', imported.members.length],
@@ -137,22 +137,24 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
 }
 
 function mostUrgent(facts: Fact[]): Fact[] {
-  const rest = facts.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state)).splice(FACTS_MAX);
+  const rest = facts
+    .sort((a, b) => FACT_STATES.indexOf(a.state) - FACT_STATES.indexOf(b.state))
+    .splice(FACTS_MAX);
   if (rest[0] === undefined) return facts;
   const regions = unique(rest.flatMap((each) => each.regions));
   const stores = unique(rest.flatMap((each) => each.stores));
   return [...facts, fact(rest[0].state, ['more', rest.length], [], { regions, stores })];
 }
 
-const OF_CLUSTER: readonly Kind[] = ['store', 'region', 'servers'];
+const OF_CLUSTER: readonly ContentKind[] = ['store', 'region', 'servers'];
 
 function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = imported;
-  if (imported.isInvented) return holding([unplaced(imported)]);
+  if (imported.isInvented) return withoutFalse([missingZonesNote(imported)]);
   // Ask for a missing list only if it would improve the answers about a text that was pasted.
-  const lacks = (kind: Kind, wantedBy: readonly Kind[]): boolean =>
+  const lacks = (kind: ContentKind, wantedBy: readonly ContentKind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
-  return holding<Sentence>([
+  return withoutFalse<Sentence>([
     !isAnswered && kinds.has('log') && imported.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
     lacks('store', OF_CLUSTER) && ['missing.store'],
@@ -163,7 +165,7 @@ function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
       settings.mergeMib,
     ],
     lacks('scheduler', ['store', 'scheduler']) && ['missing.scheduler'],
-    whole.has('store') && unplaced(imported),
+    whole.has('store') && missingZonesNote(imported),
     imported.changefeeds.length > 0 && imported.nowMs === null && ['missing.time'],
     whole.has('region') && [
       'missing.rules',

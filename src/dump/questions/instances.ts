@@ -1,8 +1,8 @@
 import { isDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { isAt } from '../join.ts';
-import { bestOfEach, groupBy, idsOf } from '../lists.ts';
-import type { Instance, Store } from '../read/reading.ts';
+import { isAtServerAddress } from '../join.ts';
+import { maxByPerKey, groupBy, idsOf } from '../lists.ts';
+import type { TiupInstance, Store } from '../read/reading.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
@@ -13,18 +13,18 @@ const MONITORS = ['prometheus', 'grafana', 'alertmanager', 'tidb-dashboard'];
 const SERVICES = ['tidb', 'cdc', 'tiproxy', 'tso', 'pd'];
 
 /** Returns the last pasted row of `tiup cluster display` for each address. */
-const instancesOf = ({ readings }: ImportedCluster): Instance[] =>
-  bestOfEach(
+const instancesOf = ({ readings }: ImportedCluster): TiupInstance[] =>
+  maxByPerKey(
     readings.flatMap((each) => each.instances),
     ({ address }) => address,
     () => 0,
   );
 
-const storesAt = (row: Instance, { stores }: ImportedCluster): Store[] =>
-  [...stores.values()].filter((store) => isAt(store, row));
+const storesAt = (row: TiupInstance, { stores }: ImportedCluster): Store[] =>
+  [...stores.values()].filter((store) => isAtServerAddress(store, row));
 
 /** Returns the TiKV instances that are not Up and that no fact about Regions can include, because no text gives their store ids. */
-export function unmatchedTrouble(imported: ImportedCluster): Instance[] {
+export function unmatchedDownInstances(imported: ImportedCluster): TiupInstance[] {
   if (imported.whole.has('store')) return [];
   return instancesOf(imported).filter(
     (row) =>
@@ -36,18 +36,19 @@ export function unmatchedTrouble(imported: ImportedCluster): Instance[] {
 }
 
 /** True if another fact of the health section already names this instance. */
-function isNamed(row: Instance, imported: ImportedCluster): boolean {
-  if (row.role === 'pd') return imported.members.some((each) => isAt(each, row) && each.state !== 'Up');
+function isNamed(row: TiupInstance, imported: ImportedCluster): boolean {
+  if (row.role === 'pd')
+    return imported.members.some((each) => isAtServerAddress(each, row) && each.state !== 'Up');
   return storesAt(row, imported).some(({ id, state }) => state !== 'Tombstone' && isDead(id, imported));
 }
 
-function stateOf({ role, state }: Instance, isAll: boolean): Fact['state'] {
+function stateOf({ role, state }: TiupInstance, isAll: boolean): Fact['state'] {
   if (MONITORS.includes(role) || state === 'Offline' || state === 'Tombstone') return 'note';
   if (state === null) return 'risk';
   return role === 'tikv' || role === 'tiflash' || (isAll && SERVICES.includes(role)) ? 'broken' : 'risk';
 }
 
-export function instances(imported: ImportedCluster): Fact[] {
+export function instanceFacts(imported: ImportedCluster): Fact[] {
   const all = instancesOf(imported);
   const unwell = all.filter((row) => row.state !== 'Up' && !isNamed(row, imported));
   const isPdLost = all.some(({ role, state }) => role === 'pd' && state !== 'Up') && !all.some(isLivingPd);
@@ -75,4 +76,4 @@ export function instances(imported: ImportedCluster): Fact[] {
   });
 }
 
-const isLivingPd = ({ role, state }: Instance): boolean => role === 'pd' && state === 'Up';
+const isLivingPd = ({ role, state }: TiupInstance): boolean => role === 'pd' && state === 'Up';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerTo, importedFrom, logLine, NOW_S, slowTableLine, tso } from '../testing.ts';
+import { findingsText, importedFrom, logLine, NOW_S, slowTableLine, tso } from '../testing.ts';
 
 const TS = tso(600, 1);
 const KEY = '7480000000000000685F728000000000000457';
@@ -49,7 +49,7 @@ test.each([
     `oldest memory lock is on t104_r1111. ${STARTED}`,
   ],
 ])('a lock %s is named', (_, fields, answer) => {
-  expect(answerTo(gapLine(fields))).toContain(answer);
+  expect(findingsText(gapLine(fields))).toContain(answer);
 });
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
     'is gone',
   ],
 ])('no more is claimed than the line shows where %s', (_, fields, claim) => {
-  const answer = answerTo(gapLine(fields));
+  const answer = findingsText(gapLine(fields));
   expect(answer).toContain('t104_r1111');
   expect(answer).not.toContain(claim);
 });
@@ -85,7 +85,7 @@ test.each([
 ])('a line of %s from TiDB Dashboard reads like the line in its file', (server, line) => {
   for (const between of ['', ' ', '\t', '\n', '\r\n']) {
     const columns = ['2025-03-04 05:00:00 (UTC-05:00)', server, line.slice(line.indexOf('[file.go'))];
-    expect(answerTo(columns.join(between))).toBe(answerTo(line));
+    expect(findingsText(columns.join(between))).toBe(findingsText(line));
     expect(importedFrom(columns.join(between)).latestMs).toBe(NOW_S * 1_000);
   }
 });

@@ -2,13 +2,13 @@ import { describeKey } from '../keys.ts';
 import type { LogLine } from '../read/reading.ts';
 import { tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import type { Maybe } from './fact.ts';
+import type { ListWithFalse } from './fact.ts';
 
 /**
  * Describes the locks in a leader's log line `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs,
  * resolver.rs).
  */
-export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
+export function describeGapLocks({ fields }: LogLine): ListWithFalse<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
   const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
   const stopped = lockIn(attempt);
@@ -26,8 +26,8 @@ export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
     ];
   // A busy store always has some lock. If the resolve attempt gives no lock as its reason, the oldest locks are listed but not blamed.
   const inMemory = lockIn(minmemorylock);
-  const ofRegion: Maybe<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
-  const ofStore: Maybe<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
+  const ofRegion: ListWithFalse<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
+  const ofStore: ListWithFalse<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
   return [...(oldest.ts === undefined ? [] : ofRegion), ...(inMemory.ts === undefined ? [] : ofStore)];
 }
 

@@ -1,17 +1,17 @@
-import { linesOf, newestLines } from '../cluster.ts';
+import { logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { highest } from '../lists.ts';
+import { maxBy } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
 import { ageOf, SECOND } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { dated, datedByCheckpoints } from './dated.ts';
+import { adjustForAge, adjustForCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** The lag from which TiCDC considers a table slow. */
-export const SLOW_MS = 30 * SECOND;
+export const SLOW_TABLE_MS = 30 * SECOND;
 
-export const changefeedOf = ({ fields: { changefeed } }: LogLine): Sentence | false =>
+export const changefeedSentence = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
 /**
@@ -20,29 +20,29 @@ export const changefeedOf = ({ fields: { changefeed } }: LogLine): Sentence | fa
  */
 export function tableFinder(imported: ImportedCluster): (line: LogLine) => string | undefined {
   const tables = new Map(
-    linesOf('late-table', imported).map(({ fields }) => [fields['subid'], fields['tableid']]),
+    logLinesOf('late-table', imported).map(({ fields }) => [fields['subid'], fields['tableid']]),
   );
   return ({ fields: { tableid, subid } }) => tableid ?? (subid === undefined ? undefined : tables.get(subid));
 }
 
 /** Returns facts on what TiCDC's log says it is waiting for, other than a Region. */
-export function waits(imported: ImportedCluster): Maybe<Fact> {
+export function cdcWaitFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const tableOf = tableFinder(imported);
   const each = (kind: LogLine['kind'], keys: readonly string[], say: (line: LogLine) => Fact | false) =>
-    newestLines(kind, keys, imported).map((line) => datedByCheckpoints(say(line), line, imported));
-  const named = new Set(linesOf('unresolved', imported).map(({ fields }) => fields['subid']));
+    newestLogLines(kind, keys, imported).map((line) => adjustForCheckpoints(say(line), line, imported));
+  const named = new Set(logLinesOf('unresolved', imported).map(({ fields }) => fields['subid']));
   const held = (says: (line: LogLine) => Sentence) => (line: LogLine) => {
     const ms = ageOf(line.fields['checkpointts'], line.atMs);
-    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedOf(line)]);
+    return fact('risk', says(line), [ms !== null && ['wait.behind', ms], changefeedSentence(line)]);
   };
-  const memory = linesOf('memory', imported).at(-1);
+  const memory = logLinesOf('memory', imported).at(-1);
   return [
     ...each('dispatcher', ['changefeed', 'tableid'], dispatcher),
     ...each('late-table', ['subid', 'tableid'], ({ fields, atMs }) => {
       const ms = ageOf(fields['resolvedts'], atMs) ?? 0;
       const says: Sentence = ['wait.table', fields['tableid'] ?? '?', ms];
       const more: Sentence | false = !named.has(fields['subid']) && ['lag.puller'];
-      return ms >= SLOW_MS && fact('broken', says, [more], { symptom: 'unresolved' });
+      return ms >= SLOW_TABLE_MS && fact('broken', says, [more], { symptom: 'unresolved' });
     }),
     ...each('subscriptions', [], ({ fields }) => {
       const count = Number(fields['uninitializedcount']);
@@ -50,14 +50,15 @@ export function waits(imported: ImportedCluster): Maybe<Fact> {
     }),
     ...each('ddl-wait', ['changefeed'], (line) => {
       const ms = ageOf(line.fields['resolvedts'], line.atMs);
-      const more: Maybe<Sentence> = [['wait.ddl-why'], changefeedOf(line)];
+      const more: ListWithFalse<Sentence> = [['wait.ddl-why'], changefeedSentence(line)];
       return (
-        ms !== null && fact(ms > SLOW_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
+        ms !== null &&
+        fact(ms > SLOW_TABLE_MS ? 'broken' : 'note', ['wait.ddl', ms], more, { symptom: 'ddl' })
       );
     }),
     ...each('barrier', ['changefeed'], barrier),
     ...each('holes', ['changefeed', 'subid', 'tableid'], (line) =>
-      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], changefeedOf(line)], {
+      fact('risk', ['wait.holes', tableOf(line) ?? ''], [['wait.holes-why'], changefeedSentence(line)], {
         symptom: 'scans',
       }),
     ),
@@ -77,7 +78,7 @@ export function waits(imported: ImportedCluster): Maybe<Fact> {
       held(() => ['wait.bootstrap']),
     ),
     memory !== undefined &&
-      dated(
+      adjustForAge(
         fact(memory.message.includes('pause') ? 'risk' : 'note', [
           'wait.memory',
           memory.message.includes('pause'),
@@ -101,11 +102,11 @@ function dispatcher(line: LogLine): Fact | false {
   ].map((name) => ageOf(fields[name], atMs));
   if (ms === null || sent === null || received === null) return false;
   const adds = { puller: received, 'event service': sent - received, sink: ms - sent };
-  const stage = highest(['puller', 'event service', 'sink'] as const, (each) => adds[each]) ?? 'sink';
+  const stage = maxBy(['puller', 'event service', 'sink'] as const, (each) => adds[each]) ?? 'sink';
   return fact(
     'broken',
     ['lag.stage', fields['tableid'] ?? '?', ms, stage, adds[stage]],
-    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedOf(line)],
+    [stage === 'event service' ? ['wait.event-service'] : [`lag.${stage}`], changefeedSentence(line)],
     { symptom: stage === 'puller' ? 'unresolved' : 'sink' },
   );
 }
@@ -117,9 +118,9 @@ function barrier(line: LogLine): Fact | false {
   if (ms === null) return false;
   const step = barrierStep(line);
   return fact(
-    ms > SLOW_MS ? 'broken' : 'note',
+    ms > SLOW_TABLE_MS ? 'broken' : 'note',
     ['wait.barrier', fields['issyncpoint'] === 'true', ms],
-    [step !== null && [`wait.${step}`], changefeedOf(line)],
+    [step !== null && [`wait.${step}`], changefeedSentence(line)],
     { symptom: 'ddl' },
   );
 }

@@ -1,15 +1,15 @@
-import { linesByRegion, linesOf, newestLines } from '../cluster.ts';
+import { logLinesByRegion, logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { decoded, tableKey } from '../keys.ts';
-import { bestOfEach, highest } from '../lists.ts';
+import { decodeHexKey, tableKey } from '../keys.ts';
+import { maxByPerKey, maxBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
 import { ageOf, durationMs, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { dated, datedByCheckpoints } from './dated.ts';
+import { adjustForAge, adjustForCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
-import { locksOfGap } from './lag-locks.ts';
-import { changefeedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
+import { describeGapLocks } from './lag-locks.ts';
+import { changefeedSentence, SLOW_TABLE_MS, tableFinder, cdcWaitFacts } from './lag-waits.ts';
 
 /** `mDDLJob` in hexadecimal: the prefix of the DDL job keys, which every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
@@ -17,28 +17,28 @@ const DDL_JOBS = '6d44444c4a6f62';
 const DDL_TABLES = /^28147497671065\d$/;
 
 /** Returns facts on what holds a checkpoint back. An age is the time of a log line minus the timestamp in that line. */
-export function lag(imported: ImportedCluster): Maybe<Fact> {
-  const tables = newestLines('slow-table', ['changefeed', 'tableid'], imported);
-  const gaps = bestOfEach(
-    linesOf('gap', imported),
+export function lagFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const tables = newestLogLines('slow-table', ['changefeed', 'tableid'], imported);
+  const gaps = maxByPerKey(
+    logLinesOf('gap', imported),
     ({ message }) => message,
     ({ atMs }) => atMs ?? 0,
   );
   return [
     ...tables
       .sort((a, b) => Number(a.fields['checkpointts']) - Number(b.fields['checkpointts']))
-      .map((line) => datedByCheckpoints(slowTable(line), line, imported)),
+      .map((line) => adjustForCheckpoints(slowTable(line), line, imported)),
     ...stuckRegions(imported),
     ...scans(imported),
-    ...waits(imported),
-    ...[...linesByRegion('fell-back', imported)].map(([region, { fields, atMs }]) => {
+    ...cdcWaitFacts(imported),
+    ...[...logLinesByRegion('fell-back', imported)].map(([region, { fields, atMs }]) => {
       const ms = ageOf(fields['resolvedts'], tsoMs(fields['lastresolvedts']));
       return (
         ms !== null &&
-        dated(fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }), atMs, imported)
+        adjustForAge(fact('risk', ['lag.fell-back', region, ms], [], { regions: [region] }), atMs, imported)
       );
     }),
-    ...gaps.map((line) => dated(gap(line), line.atMs, imported)),
+    ...gaps.map((line) => adjustForAge(gap(line), line.atMs, imported)),
     ...imported.changefeeds.map((changefeed) => changefeedFact(changefeed, imported.latestMs)),
     ...unstartedFacts(imported),
     imported.whole.has('changefeed') && imported.changefeeds.length === 0 && fact('fine', ['feed.none']),
@@ -51,7 +51,7 @@ function slowTable(line: LogLine): Fact | false {
   const resolved = ageOf(fields['resolvedts'], atMs);
   if (ms === null || resolved === null) return false;
   const table = fields['tableid'] ?? '?';
-  const changefeed = changefeedOf(line);
+  const changefeed = changefeedSentence(line);
   const stages = [
     ...(fields['tablestatus'] ?? '').matchAll(/key:\\?"([\w-]+)\\?" value:<[^>]*?resolved_ts:(\d+)/g),
   ];
@@ -67,7 +67,7 @@ function slowTable(line: LogLine): Fact | false {
           symptom: 'sink',
         });
   const adds = { source: newest, puller: pulled - newest, sorter: sorted - pulled, sink: ms - sorted };
-  const stage = highest(['source', 'puller', 'sorter', 'sink'] as const, (each) => adds[each]) ?? 'sink';
+  const stage = maxBy(['source', 'puller', 'sorter', 'sink'] as const, (each) => adds[each]) ?? 'sink';
   return fact(
     'broken',
     ['lag.stage', table, ms, stage, adds[stage]],
@@ -77,9 +77,9 @@ function slowTable(line: LogLine): Fact | false {
 }
 
 /** Returns facts on the Regions whose resolved ts is stuck, the one furthest behind first. */
-function stuckRegions(imported: ImportedCluster): Maybe<Fact> {
-  const silent = linesByRegion('silent', imported);
-  const locks = linesByRegion('locks', imported);
+function stuckRegions(imported: ImportedCluster): ListWithFalse<Fact> {
+  const silent = logLinesByRegion('silent', imported);
+  const locks = logLinesByRegion('locks', imported);
   const tableOf = tableFinder(imported);
   const stuck = (region: number, line: LogLine): Fact => {
     const { kind, fields, atMs } = line;
@@ -89,22 +89,22 @@ function stuckRegions(imported: ImportedCluster): Maybe<Fact> {
       kind === 'silent' ? null : (ageOf(fields['resolvedts'], atMs) ?? durationMs(fields['duration']));
     const old: Sentence | false = ms !== null && ['lag.unresolved', region, ms];
     const quietMs = durationMs(fields['lastevent'] ?? silent.get(region)?.fields['duration']);
-    if (quietMs !== null && (quietMs > SLOW_MS || old === false))
+    if (quietMs !== null && (quietMs > SLOW_TABLE_MS || old === false))
       return fact('broken', ['lag.silent', region, quietMs], [holds, old], about);
     const foundNone = locks.get(region)?.fields['lockcount'] === '0';
     const why: Sentence | false =
       quietMs === null ? 'slowregion' in fields && ['lag.scanned'] : ['lag.events'];
     return fact(
-      ms === null || ms > SLOW_MS ? 'broken' : 'risk',
+      ms === null || ms > SLOW_TABLE_MS ? 'broken' : 'risk',
       old || ['lag.named', region],
-      [holds, foundNone ? ['lag.no-lock'] : why, changefeedOf(line)],
+      [holds, foundNone ? ['lag.no-lock'] : why, changefeedSentence(line)],
       about,
     );
   };
   const since = ({ fields }: LogLine): number => tsoMs(fields['resolvedts']) ?? 0;
-  return [...new Map([...silent, ...linesByRegion('unresolved', imported)])]
+  return [...new Map([...silent, ...logLinesByRegion('unresolved', imported)])]
     .sort(([, a], [, b]) => since(a) - since(b))
-    .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, imported));
+    .map(([region, line]) => adjustForCheckpoints(stuck(region, line), line, imported));
 }
 
 /** Returns what the span in a log line replicates: the DDL jobs, or a table. */
@@ -112,29 +112,29 @@ function spanOf(
   { fields }: LogLine,
   tableId: string | undefined,
 ): { isDdl: boolean; holds: Sentence | false } {
-  const key = decoded(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
+  const key = decodeHexKey(/[\da-f]{18,}/.exec(fields['span']?.toLowerCase() ?? '')?.[0] ?? '');
   if (key.startsWith(DDL_JOBS) || DDL_TABLES.test(tableId ?? '')) return { isDdl: true, holds: ['lag.ddl'] };
   const table = tableKey(key)?.table ?? Number(tableId);
   return { isDdl: false, holds: table > 0 && ['lag.table', table] };
 }
 
 /** Returns facts on unfinished incremental scans. A scan is left out if a later log line of its Region shows that it has ended. */
-function scans(imported: ImportedCluster): Maybe<Fact> {
+function scans(imported: ImportedCluster): ListWithFalse<Fact> {
   const tableOf = tableFinder(imported);
-  const ends = [linesByRegion('scanned', imported), linesByRegion('unresolved', imported)];
+  const ends = [logLinesByRegion('scanned', imported), logLinesByRegion('unresolved', imported)];
   const open = (kind: LogLine['kind']) =>
-    [...linesByRegion(kind, imported)].filter(([region, { atMs }]) =>
+    [...logLinesByRegion(kind, imported)].filter(([region, { atMs }]) =>
       ends.every((lines) => (lines.get(region)?.atMs ?? 0) <= (atMs ?? 0)),
     );
   const long = open('long-scan');
   const regions = long.map(([region]) => region);
   const takesMs =
-    highest(
+    maxBy(
       long.map(([, { fields }]) => durationMs(fields['takes']) ?? 0),
       Number,
     ) ?? 0;
   const lastMs =
-    highest(
+    maxBy(
       long.map(([, { atMs }]) => atMs),
       Number,
     ) ?? null;
@@ -149,14 +149,14 @@ function scans(imported: ImportedCluster): Maybe<Fact> {
           ms > 0 && ['lag.subscribed', ms],
           table > 0 && ['lag.table', table],
           ['lag.scan-queue'],
-          changefeedOf(line),
+          changefeedSentence(line),
         ],
         { regions: [region], symptom: 'scans' },
       );
-      return datedByCheckpoints(found, line, imported);
+      return adjustForCheckpoints(found, line, imported);
     }),
     takesMs > 0 &&
-      dated(
+      adjustForAge(
         fact('risk', ['lag.long-scan', regions, takesMs], [], { regions, symptom: 'scans' }),
         lastMs,
         imported,
@@ -170,7 +170,7 @@ function gap(line: LogLine): Fact | false {
   const ms = durationMs(fields['gap']);
   const region = Number(fields['regionid']);
   if (ms === null || Number.isNaN(region)) return false;
-  return fact('risk', ['lag.gap', region, ms, !message.includes('follower')], locksOfGap(line), {
+  return fact('risk', ['lag.gap', region, ms, !message.includes('follower')], describeGapLocks(line), {
     regions: [region],
     symptom: 'unresolved',
   });
@@ -193,7 +193,7 @@ function changefeedFact(changefeed: Changefeed, nowMs: number | null): Fact {
   const { id, state, checkpointMs, resolvedMs, error, errorMs } = changefeed;
   const ms = nowMs === null || nowMs <= checkpointMs ? null : nowMs - checkpointMs;
   const sinkMs = resolvedMs === null ? null : resolvedMs - checkpointMs;
-  const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_MS;
+  const isSlow = !['finished', 'removed'].includes(state) && Math.max(ms ?? 0, sinkMs ?? 0) > SLOW_TABLE_MS;
   return fact(
     urgencyOf(state, hasRecovered(changefeed), isSlow),
     ['feed.state', id, state, checkpointMs],

@@ -1,9 +1,9 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** Returns facts on the mistakes in a topology that is not deployed yet. */
-export function layout(imported: ImportedCluster): Maybe<Fact> {
+export function layoutFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   if (!imported.isInvented) return [];
   const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;
   const { maxReplicas, locationLabels } = settings;

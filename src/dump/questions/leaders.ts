@@ -1,14 +1,14 @@
 import { allowsLeader } from '../../model/placement/rules.ts';
-import { doubtOf } from '../doubt.ts';
-import { runs, zoneOf } from '../cluster.ts';
+import { missingRulesWarning } from '../doubt.ts';
+import { runsScheduler, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { labelled, ruleSetsOf } from '../fit.ts';
-import { groupBy, highest, idsOf, knowing, sum, unique } from '../lists.ts';
+import { labelledStore, ruleSetsOf } from '../fit.ts';
+import { groupBy, maxBy, idsOf, withKnownFields, sum, unique } from '../lists.ts';
 import type { Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, holding } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import { fact, withoutFalse } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { SLOW_SCORE } from './slow.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
@@ -20,8 +20,8 @@ const SIZE_TOLERANCE = 0.005;
 const YOUNG_MS = 30 * MINUTE;
 
 /** Returns facts on whether PD would balance the leaders, and on what prevents it. */
-export function leaders(imported: ImportedCluster): Maybe<Fact> {
-  const ordered = holding(orders(imported));
+export function leaderFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const ordered = withoutFalse(orders(imported));
   return [
     ...ordered,
     ...(lacksManyLeaders(imported)
@@ -32,7 +32,7 @@ export function leaders(imported: ImportedCluster): Maybe<Fact> {
 }
 
 /** Returns facts on the schedulers and limits with which operators have restricted PD. */
-function orders(imported: ImportedCluster): Maybe<Fact> {
+function orders(imported: ImportedCluster): ListWithFalse<Fact> {
   const { evicted, granted, paused, settings } = imported;
   return [
     evicted[0] === undefined
@@ -47,7 +47,7 @@ function orders(imported: ImportedCluster): Maybe<Fact> {
     settings.leaderLimit === 0 && fact('risk', ['leaders.no-limit']),
     ...unique([BALANCE_LEADER, 'balance-region-scheduler', ...paused]).map(
       (name) =>
-        !runs(name, imported) &&
+        !runsScheduler(name, imported) &&
         fact('risk', [paused.includes(name) ? 'leaders.paused' : 'leaders.no-scheduler', name]),
     ),
   ];
@@ -57,14 +57,15 @@ function orders(imported: ImportedCluster): Maybe<Fact> {
  * Checks the balance of leaders within each group of stores that the placement rules allow to lead the same ranges. Other stores cannot be
  * compared.
  */
-function byRules(imported: ImportedCluster): Maybe<Fact> {
-  if (!imported.hasRules || doubtOf(imported) !== false) return [balance(imported.tikv, imported)];
+function byRules(imported: ImportedCluster): ListWithFalse<Fact> {
+  if (!imported.hasRules || missingRulesWarning(imported) !== false)
+    return [balance(imported.tikv, imported)];
   const sets = ruleSetsOf(imported).map((rules) => {
     const leading = rules.filter(({ role }) => role === 'leader');
     return leading.length > 0 ? leading : rules;
   });
   const groups = groupBy(imported.tikv, ({ id }) =>
-    sets.map((rules) => Number(allowsLeader(rules, labelled(id, imported)))).join(''),
+    sets.map((rules) => Number(allowsLeader(rules, labelledStore(id, imported)))).join(''),
   );
   return [...groups].map(([leads, stores]) =>
     leads.includes('1')
@@ -84,14 +85,14 @@ function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false 
     !imported.whole.has('scheduler') || imported.schedulers.some((name) => name.startsWith('evict-leader'));
   const isBare = members.length > Number(isEvicting) && members.every(({ leaders: count }) => count === 0);
   return (
-    doubtOf(imported) ||
+    missingRulesWarning(imported) ||
     (isBare && !imported.hasRules && imported.settings.usesRules && ['doubt.leaders', zone])
   );
 }
 
 function balance(among: readonly Store[], imported: ImportedCluster): Fact | false {
   const { settings } = imported;
-  const stores = knowing(among, 'leaders').filter(
+  const stores = withKnownFields(among, 'leaders').filter(
     ({ id, state, slowScore, replicas, leaderWeight }) =>
       state === 'Up' &&
       replicas !== 0 &&
@@ -102,7 +103,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
   // Without a version or settings, the stores' leader scores show whether PD balances by size or by count.
   const bySize =
     settings.leadersBySize ||
-    knowing(stores, 'leaderMib').some(
+    withKnownFields(stores, 'leaderMib').some(
       (store) =>
         store.leaderWeight === 1 && store.leaderScore === store.leaderMib && store.leaderMib > store.leaders,
     );
@@ -115,7 +116,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
   const tolerance = toleranceOf(stores, bySize, settings) * (1 / most.leaderWeight + 1 / least.leaderWeight);
   const difference = score(most) - score(least);
   const ends = [most.id, most.leaders, least.id, least.leaders] as const;
-  const rule: Maybe<Sentence> = [
+  const rule: ListWithFalse<Sentence> = [
     [bySize ? 'leaders.by-size' : 'leaders.by-count', difference, tolerance],
     stores.some(({ leaderWeight }) => leaderWeight !== 1) && ['leaders.weights'],
   ];
@@ -130,7 +131,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
   return fact(
     'risk',
     ['leaders.uneven', ...ends],
-    [...rule, runs(BALANCE_LEADER, imported) && settings.leaderLimit > 0 && cause],
+    [...rule, runsScheduler(BALANCE_LEADER, imported) && settings.leaderLimit > 0 && cause],
     about,
   );
 }
@@ -144,14 +145,14 @@ function toleranceOf(
   if (!bySize) return tolerantSizeRatio || TOLERANCE;
   const count = sum(stores, (store) => store.leaders ?? 0);
   const meanMib = sum(stores, (store) => store.leaderMib ?? 0) / Math.max(1, count);
-  const mostReplicas = highest(stores, (store) => store.replicas ?? 0)?.replicas ?? 0;
+  const mostReplicas = maxBy(stores, (store) => store.replicas ?? 0)?.replicas ?? 0;
   return (tolerantSizeRatio || Math.max(1, mostReplicas * SIZE_TOLERANCE)) * meanMib;
 }
 
 /** Warns if one store leads nearly all data, in Regions above the split size. The counts of leaders may be even all the same. */
 function largeRegions({ tikv, whole, settings }: ImportedCluster): Fact | false {
-  const sized = knowing(tikv, 'leaders', 'leaderMib');
-  const store = highest(sized, ({ leaderMib }) => leaderMib);
+  const sized = withKnownFields(tikv, 'leaders', 'leaderMib');
+  const store = maxBy(sized, ({ leaderMib }) => leaderMib);
   if (store === undefined || !whole.has('store') || sized.length < Math.max(2, tikv.length)) return false;
   const all = sum(sized, ({ leaderMib }) => leaderMib);
   return (

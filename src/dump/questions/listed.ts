@@ -1,22 +1,22 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { decoded, tableKey } from '../keys.ts';
-import { ascending, groupBy, highest, idsOf, sum } from '../lists.ts';
+import { decodeHexKey, tableKey } from '../keys.ts';
+import { sortedUnique, groupBy, maxBy, idsOf, sum } from '../lists.ts';
 import type { Region, RegionDetail } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { fact, holding } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import { fact, withoutFalse } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** If at most this many Regions were pasted, the operator is taken to have asked for each, and each gets its own facts. */
-export const FEW = 3;
+export const DESCRIBED_REGIONS_MAX = 3;
 
 /** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */
-export function listed(imported: ImportedCluster): Maybe<Fact> {
+export function listedRegionFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const known = new Set(idsOf(imported.regions));
   const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
   const { regions, whole } = imported;
   if (whole.has('region')) return [];
   return [
-    ...(regions.length <= FEW
+    ...(regions.length <= DESCRIBED_REGIONS_MAX
       ? regions.map((region) => described(region, imported))
       : [summed(regions, ['listed.some', regions.length])]),
     ...withoutReplicas(alone),
@@ -24,7 +24,7 @@ export function listed(imported: ImportedCluster): Maybe<Fact> {
 }
 
 /** Returns a note that all pasted stores are Up, if they are only some of the cluster's stores. */
-export function someStores({ stores, whole }: ImportedCluster): Fact | false {
+export function listedStoresFact({ stores, whole }: ImportedCluster): Fact | false {
   const all = [...stores.values()];
   const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
   return (
@@ -36,7 +36,7 @@ function described(
   { id, start, end, mib, keys, table, voters, learners }: Region,
   { settings }: ImportedCluster,
 ): Fact {
-  const [first, last] = [start, end].map((key) => tableKey(decoded(key ?? '')));
+  const [first, last] = [start, end].map((key) => tableKey(decodeHexKey(key ?? '')));
   // A Region that ends where a table begins holds no data of that table.
   const through = last && first ? last.table - Number(last.rest === '') : null;
   const isLarge = mib > 4 * settings.splitMib;
@@ -56,11 +56,11 @@ function described(
 
 function summed(details: readonly RegionDetail[], says: Sentence): Fact {
   const sized = details.filter(({ mib = 0 }) => mib > 0);
-  const largest = highest(sized, ({ mib = 0 }) => mib);
+  const largest = maxBy(sized, ({ mib = 0 }) => mib);
   const empty = sized.filter(({ mib }) => mib === 1).length;
   const led = details.filter(({ leader = 0, lacks }) => leader > 0 && !lacks?.leader);
   const [store, most] =
-    highest([...groupBy(led, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
+    maxBy([...groupBy(led, ({ leader = 0 }) => leader)], ([, { length }]) => length) ?? [];
   return fact('note', says, [
     largest !== undefined && [
       'listed.sizes',
@@ -73,11 +73,11 @@ function summed(details: readonly RegionDetail[], says: Sentence): Fact {
   ]);
 }
 
-function withoutReplicas(details: readonly RegionDetail[]): Maybe<Fact> {
+function withoutReplicas(details: readonly RegionDetail[]): ListWithFalse<Fact> {
   if (details.length === 0) return [];
   const unwell = (['down', 'pending'] as const).map((state) => {
     const regions = idsOf(details.filter((each) => each[state]?.length));
-    const stores = ascending(details.flatMap((each) => each[state] ?? []));
+    const stores = sortedUnique(details.flatMap((each) => each[state] ?? []));
     return regions.length > 0 && fact('risk', [`region.${state}`, regions, stores]);
   });
   return [
@@ -94,7 +94,7 @@ export function assumptions(imported: ImportedCluster): Sentence[] {
     imported.regions.some(({ lacks }) => lacks?.[what]);
   const said = new Map(imported.assumed.map((sentence) => [sentence[0], sentence]));
   if (imported.whole.has('store')) said.delete('assumed.scale-out');
-  return holding<Sentence>([
+  return withoutFalse<Sentence>([
     ...said.values(),
     stores.some(({ lacks }) => lacks?.id) && !imported.isInvented && ['assumed.numbers'],
     stores.some(({ lacks }) => lacks?.state) && !imported.isInvented && ['assumed.up'],

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { answerText } from '../compose.ts';
+import { pdCtlOutput } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import { exampleText } from '../example.ts';
-import { answerTo, importedFrom, logLine, safePointText, tso } from '../testing.ts';
+import { findingsText, importedFrom, logLine, safePointText, tso } from '../testing.ts';
 import { findingsOf } from './index.ts';
 
 const slowRegion = (agoS: number, Initialized = true): string =>
@@ -19,7 +19,7 @@ const MORNING = logLine(
 );
 const NOW = logLine('started', {}).replace('WARN', 'INFO');
 const changefeed = (state: string, agoS: number, code = '', time = '10:00'): string =>
-  answerText('changefeed list', [
+  pdCtlOutput('changefeed list', [
     {
       id: 'orders',
       summary: {
@@ -260,20 +260,20 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
 test.each(CASES)('%s', (_, text, states, ...says) => {
   const { sections } = findingsOf(importedFrom(text));
   const facts = sections.filter(({ topic }) => topic !== 'missing').flatMap((section) => section.facts);
-  for (const each of says) expect(answerTo(text)).toContain(each);
+  for (const each of says) expect(findingsText(text)).toContain(each);
   expect(facts.map(({ state }) => state).join(' ')).toBe(states);
 });
 
 test('a line gives words wherever it is cut', () => {
   const wrong = CASES.flatMap(([, text]) =>
-    Array.from({ length: text.length / 11 }, (_, i) => answerTo(text.slice(0, 11 * i + 1))),
+    Array.from({ length: text.length / 11 }, (_, i) => findingsText(text.slice(0, 11 * i + 1))),
   ).filter((words) => /NaN|undefined|Infinity|1970/.test(words));
   expect(wrong).toEqual([]);
 });
 
 test('a log that is pasted twice counts once', () => {
   const log = logLine('slow disk', {}).repeat(3);
-  expect(answerTo(log, log)).toContain('3 warnings');
+  expect(findingsText(log, log)).toContain('3 warnings');
 });
 
 test('a scenario carries nothing of the logs', () => {
@@ -294,9 +294,9 @@ test.each([
   const line = (message: string, time: string) =>
     logLine(message, { operator }, time).replace('WARN', 'INFO');
   const log = line('add operator', '18:00:00') + line(ending, '18:00:02');
-  expect(answerTo(log)).toContain('balance-leader was given up for Region 42');
-  expect(answerTo(log)).not.toContain('under way');
-  expect(answerTo(log + line('operator finish', '18:00:09'))).toContain('has finished for Region 42');
+  expect(findingsText(log)).toContain('balance-leader was given up for Region 42');
+  expect(findingsText(log)).not.toContain('under way');
+  expect(findingsText(log + line('operator finish', '18:00:09'))).toContain('has finished for Region 42');
 });
 
 test.each([
@@ -304,13 +304,13 @@ test.each([
   ['br', 'br holds all garbage collection back'],
 ])('a safe point of 0 has no date or distance: %s', (service, words) => {
   const text = safePointText([service, '0'], ['ticdc', tso(60)]);
-  expect(answerTo(text)).toContain(words);
-  expect(answerTo(text)).toContain('ticdc has a safe point at 2025-03-04 09:59:00 UTC.');
-  expect(answerTo(text) + answerTo(text.replace(']}', ''))).not.toMatch(/1970|ahead/);
+  expect(findingsText(text)).toContain(words);
+  expect(findingsText(text)).toContain('ticdc has a safe point at 2025-03-04 09:59:00 UTC.');
+  expect(findingsText(text) + findingsText(text.replace(']}', ''))).not.toMatch(/1970|ahead/);
 });
 
 test('a failed changefeed is reported although its checkpoint is 0', () => {
-  expect(answerTo(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tso(0), '0'))).toContain(
+  expect(findingsText(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tso(0), '0'))).toContain(
     'Changefeed orders is in the state failed, and has no checkpoint yet. Its last error is CDC:ErrSinkURIInvalid.',
   );
 });
@@ -320,7 +320,7 @@ test.each([
   ['CDC:ErrSnapshotLostByGC', 'CDC:ErrSnapshotLostByGC'],
 ])('a changefeed without a name, with the code %s, reports %s', (code, cause) => {
   const error = { code, message: '[CDC:ErrReachMaxTry]gave up: [CDC:ErrPDEtcdAPIError]no answer' };
-  const answer = answerTo(
+  const answer = findingsText(
     JSON.stringify({ info: { state: 'error', error }, status: { 'checkpoint-ts': tso(9) } }),
   );
   expect(answer).toContain('The changefeed is in the state error');

@@ -1,4 +1,4 @@
-import { doubtOf } from '../doubt.ts';
+import { missingRulesWarning } from '../doubt.ts';
 import { isDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { ruleSetsOf } from '../fit.ts';
@@ -12,7 +12,7 @@ import type { Fact } from './fact.ts';
  * How many of `all` Regions a loss stops, at least and at most. If the stores have no replica counts, `all` is 1, and the bounds mean none,
  * perhaps some, or all.
  */
-export interface Bounds {
+export interface StoppedRegionBounds {
   readonly least: number;
   readonly most: number;
   readonly all: number;
@@ -27,7 +27,9 @@ const holdersOf = ({ tikv }: ImportedCluster): Store[] => tikv.filter(({ replica
  * Returns a function that bounds how many Regions stop when given stores fail, from the list of all stores alone. Null if that list is not
  * enough.
  */
-export function boundsBy(imported: ImportedCluster): ((dying: readonly Store[]) => Bounds) | null {
+export function lossEstimator(
+  imported: ImportedCluster,
+): ((dying: readonly Store[]) => StoppedRegionBounds) | null {
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);
   if (!imported.whole.has('store') || replicas === null || holders.length < replicas) return null;
@@ -63,7 +65,7 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
   const holders = holdersOf(imported);
   if (!imported.whole.has('store') || holders.length === 0) return [];
   if (replicas === null) return [fact('unknown', ['loss.unknown'])];
-  const boundsOf = boundsBy(imported);
+  const boundsOf = lossEstimator(imported);
   if (boundsOf === null) return [];
 
   const estimate = (
@@ -117,5 +119,5 @@ function votersOfAll(imported: ImportedCluster): number | null {
   const sets = ruleSetsOf(imported).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
   const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));
   const hasLearners = sets.flat().some(({ role }) => role === 'learner');
-  return doubtOf(imported) !== false || hasLearners || others.length > 0 ? null : voters;
+  return missingRulesWarning(imported) !== false || hasLearners || others.length > 0 ? null : voters;
 }

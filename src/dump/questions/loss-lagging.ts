@@ -1,8 +1,8 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { machineOf } from '../join.ts';
-import { ascending, idsOf } from '../lists.ts';
+import { sortedUnique, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { awaitedOf, votersOf, waitsWithout } from '../voting.ts';
+import { storesNeededToCommit, votersOf, needsLaggingReplica } from '../voting.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
@@ -10,21 +10,21 @@ import type { Fact } from './fact.ts';
  * Corrects the facts about losses that leave a majority only with a lagging replica. Such a Region recovers, but its writes wait until
  * then.
  */
-export function withLagging(
+export function adjustForLaggingPeers(
   losses: readonly Fact[],
   working: readonly Region[],
   imported: ImportedCluster,
 ): readonly Fact[] {
   const lagging = working.filter(({ pending }) => pending.length > 0);
   if (lagging.length === 0) return losses;
-  const weak = lagging.filter((region) => awaitedOf(region, imported).length > 0);
+  const weak = lagging.filter((region) => storesNeededToCommit(region, imported).length > 0);
   const regions = idsOf(weak);
-  const stores = ascending(weak.flatMap((region) => awaitedOf(region, imported)));
+  const stores = sortedUnique(weak.flatMap((region) => storesNeededToCommit(region, imported)));
   const corrected = losses.flatMap((loss): Fact[] => {
     if (loss.says[0] === 'all.any-store') return weak.length > 0 ? [] : [loss];
     const waiting = lagging.filter((region) =>
       outagesOf(loss, region, imported).some((dying) =>
-        waitsWithout(region, imported, (store) => dying.includes(store)),
+        needsLaggingReplica(region, imported, (store) => dying.includes(store)),
       ),
     );
     if (waiting.length === 0) return [loss];

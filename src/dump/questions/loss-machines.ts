@@ -4,12 +4,12 @@ import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
-import { boundsBy } from './loss-bounds.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
+import { lossEstimator } from './loss-bounds.ts';
 import { hasMajority, votersOf } from '../voting.ts';
 
 /** Returns facts on the loss of a machine. Stores whose addresses differ only in the port fail together, but PD knows that only from labels. */
-export function machineLosses(working: readonly Region[], imported: ImportedCluster): Maybe<Fact> {
+export function machineLosses(working: readonly Region[], imported: ImportedCluster): ListWithFalse<Fact> {
   // Skip masked addresses. Two stores with the same host and port are one sign of masking.
   const shared = [...groupBy(imported.tikv, machineOf)].filter(
     ([machine, stores]) =>
@@ -20,7 +20,7 @@ export function machineLosses(working: readonly Region[], imported: ImportedClus
   );
   if (shared.length === 0) return [];
   const isWhole = imported.whole.has('region');
-  const boundsOf = boundsBy(imported);
+  const boundsOf = lossEstimator(imported);
   const stopped = stoppedByMachine(
     new Map(shared.flatMap(([machine, own]) => own.map(({ id }) => [id, machine]))),
     working,

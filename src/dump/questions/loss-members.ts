@@ -5,7 +5,7 @@ import { groupBy, idsOf } from '../lists.ts';
 import type { Server } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 /** Reports on PD's members. PD is a Raft group too: without its majority there are no timestamps, whatever the state of the Regions. */
 
@@ -26,7 +26,7 @@ export function zoneOfMember(member: Server, imported: ImportedCluster): string 
 }
 
 /** Returns the fact on the current health of PD's members. */
-export function members({ members: all }: ImportedCluster): Maybe<Fact> {
+export function pdMemberFacts({ members: all }: ImportedCluster): ListWithFalse<Fact> {
   const dead = all.filter((member) => !isLiving(member));
   if (dead.length === 0)
     return [all.length > 0 && all.every(({ lacks }) => !lacks?.state) && fact('fine', ['pd.up', all.length])];
@@ -35,7 +35,7 @@ export function members({ members: all }: ImportedCluster): Maybe<Fact> {
 }
 
 /** Adds to the loss facts what the loss of a zone or a machine does to PD. A zone whose loss costs PD its majority is a risk. */
-export function withMembers(facts: readonly Fact[], imported: ImportedCluster): Maybe<Fact> {
+export function adjustForPdMembers(facts: readonly Fact[], imported: ImportedCluster): ListWithFalse<Fact> {
   const all = imported.members;
   if (all.length === 0 || !survives(all, [])) return facts;
   const byZone = groupBy(all, (member) => zoneOfMember(member, imported));

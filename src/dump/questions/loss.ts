@@ -1,35 +1,35 @@
 import { isDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { add, ascending, idsOf } from '../lists.ts';
+import { addCount, sortedUnique, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
-import { fact, holding } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
-import { FEW } from './listed.ts';
+import { fact, withoutFalse } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
+import { DESCRIBED_REGIONS_MAX } from './listed.ts';
 import { lossBounds } from './loss-bounds.ts';
-import { withLagging } from './loss-lagging.ts';
+import { adjustForLaggingPeers } from './loss-lagging.ts';
 import { machineLosses } from './loss-machines.ts';
-import { withMembers } from './loss-members.ts';
-import { hasMajority, silentOf, vitalOf, votersOf } from '../voting.ts';
+import { adjustForPdMembers } from './loss-members.ts';
+import { hasMajority, silentStoresOf, storesNeededForMajority, votersOf } from '../voting.ts';
 
 const PAIRS_MAX = 100;
 
 /** Returns facts on which Regions stop and which leaders move when stores fail, from each Region's own voters. */
-export function loss(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fact> {
+export function lossFacts(imported: ImportedCluster, isTroubleOnly = false): ListWithFalse<Fact> {
   const working = imported.regions.filter((region) => hasMajority(region, imported));
   const isWhole = imported.whole.has('region');
-  if (isWhole && working.length === 0) return withMembers([], imported);
-  const weak = working.filter((region) => vitalOf(region, imported).length > 0);
+  if (isWhole && working.length === 0) return adjustForPdMembers([], imported);
+  const weak = working.filter((region) => storesNeededForMajority(region, imported).length > 0);
   const regions = idsOf(weak);
-  const stores = ascending(weak.flatMap((region) => vitalOf(region, imported)));
+  const stores = sortedUnique(weak.flatMap((region) => storesNeededForMajority(region, imported)));
   const fragile =
     regions.length > 0 && fact('risk', ['loss.fragile', regions, stores], [], { regions, stores });
   const zones = [...imported.zones].map(
     ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
   );
-  const machines = holding(machineLosses(working, imported));
+  const machines = withoutFalse(machineLosses(working, imported));
   // Do not report that any one store may fail if the loss of a machine with several stores is a risk.
   const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
-  const few = imported.regions.length <= FEW ? working : [];
+  const few = imported.regions.length <= DESCRIBED_REGIONS_MAX ? working : [];
   const facts = isWhole
     ? [...zones, ...machines, fragile || anyStore, !isTroubleOnly && pairLoss(working, imported)]
     : [
@@ -39,12 +39,12 @@ export function loss(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fa
         ...lossBounds(imported),
         ...few.map((region) => answers(region, imported)),
       ];
-  return withMembers(withLagging(holding(facts), working, imported), imported);
+  return adjustForPdMembers(adjustForLaggingPeers(withoutFalse(facts), working, imported), imported);
 }
 
 function answers(region: Region, imported: ImportedCluster): Fact | false {
   const { id, voters, leader } = region;
-  const living = voters.filter((store) => !silentOf(region, imported).includes(store));
+  const living = voters.filter((store) => !silentStoresOf(region, imported).includes(store));
   return (
     living.includes(leader) &&
     !region.lacks?.leader &&
@@ -90,12 +90,12 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact |
   const both = new Map<string, number>();
   for (const region of working) {
     const voters = votersOf(region);
-    const vital = vitalOf(region, imported);
+    const vital = storesNeededForMajority(region, imported);
     for (const a of voters) {
-      add(alone, a, Number(vital.includes(a)));
+      addCount(alone, a, Number(vital.includes(a)));
       for (const b of voters.filter((other) => other > a)) {
         const stops = !hasMajority(region, imported, (store) => store === a || store === b);
-        add(both, `${a} ${b}`, Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)));
+        addCount(both, `${a} ${b}`, Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)));
       }
     }
   }

@@ -1,15 +1,15 @@
 import { isSatisfied } from '../../model/placement/fit.ts';
 import { ruleBoundsIn } from '../../model/placement/rules.ts';
-import { doubtOf } from '../doubt.ts';
+import { missingRulesWarning } from '../doubt.ts';
 import { isTiflash, replicasOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { fitter } from '../fit.ts';
-import { decoded, tableKey, tableOf } from '../keys.ts';
-import { highest, idsOf } from '../lists.ts';
+import { regionFitter } from '../fit.ts';
+import { decodeHexKey, tableKey, tableOf } from '../keys.ts';
+import { maxBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { KEYS_PER_MIB } from '../settings.ts';
-import type { Settings } from '../settings.ts';
-import { silentOf } from '../voting.ts';
+import type { ImportedSettings } from '../settings.ts';
+import { silentStoresOf } from '../voting.ts';
 
 /**
  * Why PD does not merge a Region. The simulated PD uses the same names, except the last three, since it always knows the neighbours and the
@@ -32,7 +32,7 @@ type Reason =
   | 'rules'
   | 'unknown';
 
-export interface Verdict {
+export interface MergeVerdict {
   readonly region: Region;
   /** Why PD does not merge the Region; null if it may merge it into `target`. */
   readonly why: Reason | null;
@@ -47,13 +47,13 @@ const TARGET_MAX_REGIONS = 4;
  * Returns for each Region the first reason of PD's merge checker not to merge it, as far as the pasted texts show (pd:
  * pkg/schedule/checker/merge_checker.go).
  */
-export function mergeVerdicts(imported: ImportedCluster): Verdict[] {
+export function mergeVerdicts(imported: ImportedCluster): MergeVerdict[] {
   const { regions, settings } = imported;
   const hot = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
-  const fitOf = fitter(imported);
+  const fitOf = regionFitter(imported);
   const whyNot = (region: Region): Reason | null =>
     whyUnfit(region, fitOf, imported) ?? (hot.has(region.id) ? 'hot' : null);
-  return regions.map((region, i): Verdict => {
+  return regions.map((region, i): MergeVerdict => {
     if (region.leader === 0) return { region, why: 'no-leader' };
     const why = isSmall(region, settings) ? whyNot(region) : 'too-large';
     if (why !== null) return { region, why };
@@ -66,7 +66,7 @@ export function mergeVerdicts(imported: ImportedCluster): Verdict[] {
       return { region, why: whyByKeys(start, end, imported) };
     const neighbours = (settings.oneWayMerge ? [next] : [next, before]).filter((each) => each !== undefined);
     const reasons = neighbours.map((each) => whyApart(region, each, imported) ?? whyNot(each));
-    const target = highest(
+    const target = maxBy(
       neighbours.filter((_, k) => reasons[k] === null),
       (each) => -sizeOf(each),
     );
@@ -78,28 +78,28 @@ export function mergeVerdicts(imported: ImportedCluster): Verdict[] {
   });
 }
 
-export const isSmall = ({ mib, keys }: Region, { mergeMib, mergeKeys }: Settings): boolean =>
+export const isSmall = ({ mib, keys }: Region, { mergeMib, mergeKeys }: ImportedSettings): boolean =>
   mib <= mergeMib && keys <= mergeKeys;
 const sizeOf = ({ mib }: Region): number => Math.max(1, mib);
 
 function whyUnfit(
   region: Region,
-  fitOf: ReturnType<typeof fitter>,
+  fitOf: ReturnType<typeof regionFitter>,
   imported: ImportedCluster,
 ): Reason | null {
   if (region.outgoing.length > 0) return 'joint-state';
   if (region.leader === 0) return 'no-leader';
-  if (region.pending.length > 0 || silentOf(region, imported).length > 0) return 'unhealthy';
+  if (region.pending.length > 0 || silentStoresOf(region, imported).length > 0) return 'unhealthy';
   // A learner on a store that is not listed is most likely TiFlash's.
   const isListed = imported.hasRules || region.learners.every((store) => imported.stores.has(store));
   const fit = fitOf(isListed ? region : { ...region, learners: [] });
   if (fit !== null && isSatisfied(fit)) return null;
-  return fit === null || doubtOf(imported) !== false ? 'rules' : 'replicas';
+  return fit === null || missingRulesWarning(imported) !== false ? 'rules' : 'replicas';
 }
 
 /** Infers from a Region's keys why it is not merged, for when its neighbours were not pasted. */
 function whyByKeys(start: string, end: string, { whole, settings }: ImportedCluster): Reason {
-  const isTable = tableKey(decoded(start))?.rest === '' && tableOf(start) !== tableOf(end);
+  const isTable = tableKey(decodeHexKey(start))?.rest === '' && tableOf(start) !== tableOf(end);
   return isTable && !(whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown';
 }
 
@@ -130,7 +130,7 @@ function isRuleBetween(a: Region, b: Region, imported: ImportedCluster): boolean
 function whyTooLarge(
   region: Region,
   target: Region,
-  { splitMib, mergeMib, mergeKeys }: Settings,
+  { splitMib, mergeMib, mergeKeys }: ImportedSettings,
 ): Reason | null {
   if (target.mib > Math.max(TARGET_MAX_MIB, TARGET_MAX_REGIONS * 1.5 * splitMib)) return 'target-too-large';
   const leavesSmall = (total: number, split: number, small: number): boolean =>

@@ -1,11 +1,11 @@
-import { linesByRegion } from '../cluster.ts';
+import { logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { dated } from './dated.ts';
+import { adjustForAge } from './dated.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { isSmall, mergeVerdicts } from './merge-checker.ts';
 
 /** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
@@ -18,7 +18,7 @@ function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): s
 }
 
 /** Returns facts on why small Regions have not been merged. */
-export function merges(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fact> {
+export function mergeFacts(imported: ImportedCluster, isTroubleOnly = false): ListWithFalse<Fact> {
   const { settings, whole } = imported;
   const off = switchedOffBy(settings);
   const small = (isTroubleOnly ? [] : mergeVerdicts(imported)).filter(
@@ -62,7 +62,7 @@ export function merges(imported: ImportedCluster, isTroubleOnly = false): Maybe<
         ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
         [waits],
       ),
-    ...[...linesByRegion('merge-gap', imported)].map(([region, { message, atMs }]) => {
+    ...[...logLinesByRegion('merge-gap', imported)].map(([region, { message, atMs }]) => {
       const found = /matched: (\d+).*last index: (\d+)/.exec(message);
       const putOff = fact(
         'risk',
@@ -70,7 +70,7 @@ export function merges(imported: ImportedCluster, isTroubleOnly = false): Maybe<
         [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
         { regions: [region], symptom: 'merges' },
       );
-      return dated(putOff, atMs, imported);
+      return adjustForAge(putOff, atMs, imported);
     }),
   ];
 }

@@ -4,15 +4,15 @@ import { labelOf, meetsConstraints } from '../../model/placement/labels.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { isDead, isTiflash, replicasOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { fitter, labelled, ruleSetsOf, tiflashRule } from '../fit.ts';
-import { ascending, groupBy, idsOf, sum, unique } from '../lists.ts';
+import { regionFitter, labelledStore, ruleSetsOf, tiflashRule } from '../fit.ts';
+import { sortedUnique, groupBy, idsOf, sum, unique } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
-import { costOf, limitedMs } from '../store-limit.ts';
-import { isFull, isTarget } from '../room.ts';
+import { costOf, minMsUnderLimits } from '../store-limit.ts';
+import { isFull, mayReceiveReplicas } from '../room.ts';
 
 /** Works out where the replicas of an Offline store can go, and how fast. */
 
-export interface Move {
+export interface ReplicaMove {
   /** The stores among which PD chooses the replica's target; empty if the replica cannot move. */
   readonly targets: readonly number[];
   /** The cost of the move against a store limit, in replicas. */
@@ -20,11 +20,11 @@ export interface Move {
 }
 
 const staying = (imported: ImportedCluster): Store[] =>
-  [...imported.stores.values()].filter((store) => isTarget(store, imported));
+  [...imported.stores.values()].filter((store) => mayReceiveReplicas(store, imported));
 const withRoom = (imported: ImportedCluster) =>
   staying(imported)
     .filter((store) => !isFull(store, imported))
-    .map(({ id }) => labelled(id, imported));
+    .map(({ id }) => labelledStore(id, imported));
 
 /**
  * Returns the moves of the replicas on store `from`. Leaves out Regions whose rules are unknown, and Regions that already have the
@@ -34,8 +34,8 @@ export function movesOf(
   from: number,
   held: readonly Region[],
   imported: ImportedCluster,
-): (Move & { region: number })[] {
-  const fitOf = fitter(imported);
+): (ReplicaMove & { region: number })[] {
+  const fitOf = regionFitter(imported);
   const stores = withRoom(imported);
   const known = new Map<unknown, number[]>();
   return held.flatMap((region) => {
@@ -59,18 +59,18 @@ export function movesOf(
  * one learner.
  */
 function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly PlacementRule[])[] {
-  const own = labelled(store.id, imported);
+  const own = labelledStore(store.id, imported);
   const sets = isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(imported);
   return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
 }
 
 /** Returns a placement rule that this store serves and that the other stores cannot satisfy, with the number of replicas that they can take. */
-export function ruleThatNeeds(
+export function ruleThatNeedsStore(
   store: Store,
   imported: ImportedCluster,
 ): { rule: PlacementRule; room: number } | undefined {
-  const own = labelled(store.id, imported);
-  const others = staying(imported).map(({ id }) => labelled(id, imported));
+  const own = labelledStore(store.id, imported);
+  const others = staying(imported).map(({ id }) => labelledStore(id, imported));
   for (const rules of ruleSetsFor(store, imported)) {
     const slots = placeRegion(rules, others);
     const rule = slots.find(
@@ -87,12 +87,12 @@ export function ruleThatNeeds(
  * replica stays in its zone.
  */
 export function likelyTargets(store: Store, imported: ImportedCluster): number[] {
-  const own = labelled(store.id, imported);
+  const own = labelledStore(store.id, imported);
   const rules = ruleSetsFor(store, imported)
     .flat()
     .filter(({ constraints }) => meetsConstraints(own, constraints));
   const stores = withRoom(imported);
-  return ascending(
+  return sortedUnique(
     rules.flatMap(({ constraints, count, locationLabels: [widest = ''] = [] }) => {
       const allowed = stores.filter((each) => meetsConstraints(each, constraints));
       const placeOf = (each: typeof own): string => labelOf(each, widest).toLowerCase();
@@ -109,19 +109,22 @@ export function likelyTargets(store: Store, imported: ImportedCluster): number[]
  * Returns the minimum time for the moves under the targets' store limits. Each set of stores must take all replicas that can go nowhere
  * else, and the slowest set decides.
  */
-export function leastTime(moves: readonly Move[], imported: ImportedCluster) {
+export function minDrainTime(moves: readonly ReplicaMove[], imported: ImportedCluster) {
   const groups = [...groupBy(moves, ({ targets }) => targets.join()).values()].map((group) => ({
     targets: group[0].targets,
     cost: sum(group, ({ cost }) => cost),
   }));
-  const sets = [ascending(groups.flatMap(({ targets }) => targets)), ...groups.map(({ targets }) => targets)];
+  const sets = [
+    sortedUnique(groups.flatMap(({ targets }) => targets)),
+    ...groups.map(({ targets }) => targets),
+  ];
   return sets
     .map((stores) => {
       const cost = sum(groups, (group) =>
         group.targets.every((id) => stores.includes(id)) ? group.cost : 0,
       );
       const limits = stores.flatMap((id) => imported.storeLimits.get(id)?.addPeer ?? []);
-      return { stores, perMinute: sum(limits, Number), ms: limitedMs(cost, limits) };
+      return { stores, perMinute: sum(limits, Number), ms: minMsUnderLimits(cost, limits) };
     })
     .reduce((slowest, each) => (each.ms > slowest.ms ? each : slowest));
 }

@@ -1,22 +1,22 @@
 import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
-import { doubtOf, MOVING_SHARE } from '../doubt.ts';
+import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../doubt.ts';
 import { isDead, isDown, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { highest, idsOf, knowing, sum } from '../lists.ts';
+import { maxBy, idsOf, withKnownFields, sum } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { costOf, LIFTED, limitedMs, removalCostOf } from '../store-limit.ts';
+import { costOf, LIFTED_STORE_LIMIT, minMsUnderLimits, removalCostOf } from '../store-limit.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
-import { leastTime, likelyTargets, movesOf, ruleThatNeeds } from './offline-targets.ts';
-import type { Move } from './offline-targets.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
+import { minDrainTime, likelyTargets, movesOf, ruleThatNeedsStore } from './offline-targets.ts';
+import type { ReplicaMove } from './offline-targets.ts';
 import { hasMajority, isServing } from '../voting.ts';
-import { settingAgainst } from '../settings.ts';
-import { isTarget } from '../room.ts';
+import { settingThatBlocks } from '../settings.ts';
+import { mayReceiveReplicas } from '../room.ts';
 
 /** Returns a fact on why each Offline store is still Offline. PD makes a store a tombstone only when its last replica has left. */
-export function offline(imported: ImportedCluster): Fact[] {
+export function offlineStoreFacts(imported: ImportedCluster): Fact[] {
   return [...imported.stores.values()]
     .filter(({ state }) => state === 'Offline')
     .map((store) => departureOf(store, imported))
@@ -43,7 +43,7 @@ interface Departure {
 
 function departureOf(store: Store, imported: ImportedCluster): Departure {
   const held = imported.regions.filter((region) => replicasOf(region).includes(store.id));
-  const doubt = isTiflash(store) && !imported.kinds.has('rules') ? false : doubtOf(imported);
+  const doubt = isTiflash(store) && !imported.kinds.has('rules') ? false : missingRulesWarning(imported);
   const knowsTargets = imported.whole.has('store') && doubt === false;
   const moves = knowsTargets ? movesOf(store.id, held, imported) : [];
   const stuck = moves.filter(({ targets }) => targets.length === 0).map(({ region }) => region);
@@ -79,11 +79,11 @@ function blockage(departure: Departure, imported: ImportedCluster): Fact | null 
     );
   const obstacle = knowsTargets && (replicas > 0 || !isTiflash(store)) && obstacleOf(store, imported);
   if (obstacle !== false) return fact('broken', obstacle, [], about);
-  if (stuck.length > (isGuessed ? MOVING_SHARE * moves.length : 0)) {
+  if (stuck.length > (isGuessed ? MOVING_REGIONS_SHARE * moves.length : 0)) {
     const says: Sentence = isTiflash(store) ? ['offline.tiflash', id] : ['offline.no-target', id, stuck];
     return fact('broken', says, [], { ...about, regions: stuck });
   }
-  const setting = settingAgainst('leaving', imported.settings);
+  const setting = settingThatBlocks('leaving', imported.settings);
   if (setting === null) return null;
   const says: Sentence =
     setting[0] === 'replica-schedule-limit'
@@ -139,13 +139,13 @@ function exampleMove(from: number, moves: Departure['moves'], imported: Imported
 /** Returns why a store cannot be emptied, as far as the list of stores alone shows; false if it shows no reason. */
 function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
   const { id } = store;
-  const needed = ruleThatNeeds(store, imported);
+  const needed = ruleThatNeedsStore(store, imported);
   if (needed === undefined) return false;
   const { rule, room } = needed;
   if (isTiflash(store)) return ['offline.tiflash', id];
   if (imported.hasRules || !isDefaultRule(rule))
     return ['offline.rule', id, ruleName(rule), rule.count, room];
-  const up = imported.tikv.filter((each) => isTarget(each, imported)).length;
+  const up = imported.tikv.filter((each) => mayReceiveReplicas(each, imported)).length;
   if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
   // If the store's Regions were pasted, they give a more exact reason.
   const isListed = imported.regions.some((region) => replicasOf(region).includes(id));
@@ -158,15 +158,15 @@ function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
  */
 function timeLeft(
   { id }: Store,
-  moves: readonly Move[],
+  moves: readonly ReplicaMove[],
   removals: number,
   isCounted: boolean,
   imported: ImportedCluster,
-): Maybe<Sentence> {
+): ListWithFalse<Sentence> {
   const { storeLimits, settings } = imported;
-  const { ms, stores, perMinute } = leastTime(moves, imported);
-  const { removePeer = LIFTED } = storeLimits.get(id) ?? {};
-  const ownMs = limitedMs(removals, [removePeer]);
+  const { ms, stores, perMinute } = minDrainTime(moves, imported);
+  const { removePeer = LIFTED_STORE_LIMIT } = storeLimits.get(id) ?? {};
+  const ownMs = minMsUnderLimits(removals, [removePeer]);
   if (Math.max(ms, ownMs) === 0 || !settings.usesStoreLimits) return [];
   return [
     ownMs > ms ? ['offline.own-limit', ownMs, id, removePeer] : ['offline.least', ms, stores, perMinute],
@@ -179,8 +179,10 @@ function timeLeft(
 function paceOf(store: Store, imported: ImportedCluster): Sentence {
   const age = ({ heartbeatMs }: Store): number =>
     heartbeatMs === null ? 0 : (store.heartbeatMs ?? 0) - heartbeatMs;
-  const first = highest(
-    knowing(imported.reports, 'replicas').filter(({ id, state }) => id === store.id && state === 'Offline'),
+  const first = maxBy(
+    withKnownFields(imported.reports, 'replicas').filter(
+      ({ id, state }) => id === store.id && state === 'Offline',
+    ),
     age,
   );
   if (first === undefined || store.replicas === null) return ['offline.again'];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { importedFrom, logLine } from '../testing.ts';
-import { holding } from './fact.ts';
-import { operators } from './operators.ts';
+import { withoutFalse } from './fact.ts';
+import { operatorFacts } from './operators.ts';
 
 const lineOf =
   (step: string, region: number) =>
@@ -39,7 +39,7 @@ test.each([
 ])('%s, pasted in either order', (_, texts, said) => {
   for (const pasted of [texts, texts.toReversed()])
     expect(
-      holding(operators(importedFrom(...pasted)))
+      withoutFalse(operatorFacts(importedFrom(...pasted)))
         .map(({ says }) => says[0])
         .sort(),
     ).toEqual(said);

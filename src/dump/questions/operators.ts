@@ -1,14 +1,14 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { ascending, bestOfEach, groupBy, highest, unique } from '../lists.ts';
+import { sortedUnique, maxByPerKey, groupBy, maxBy, unique } from '../lists.ts';
 import type { Operator } from '../read/reading.ts';
-import { dated } from './dated.ts';
+import { adjustForAge } from './dated.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 
 const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
 
 /** Returns facts on PD's operators, grouped by what they do and the step that they have reached. */
-export function operators(imported: ImportedCluster): Maybe<Fact> {
+export function operatorFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const all = withMergesPaired(lastAttempts(imported.operators));
   const isMerging = (each: Operator): boolean =>
     isMerge(each) && (each.end === 'running' || mayHaveMerged(each));
@@ -22,7 +22,7 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
     (each) => `${each.name} ${each.end} ${isRedone(each)} ${stepOf(each)}`,
   );
   // A merge consists of two operators, and the target's only waits, so keep the one with more steps.
-  const merges = bestOfEach(
+  const merges = maxByPerKey(
     all.filter(isMerging),
     (each) => stepOf(each, -1),
     ({ steps }) => steps.length,
@@ -31,13 +31,13 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
     ...[...groups.values()]
       .sort((a, b) => b.length - a.length)
       .map((group) => {
-        const atMs = highest(group, (each) => each.atMs ?? Infinity)?.atMs ?? null;
+        const atMs = maxBy(group, (each) => each.atMs ?? Infinity)?.atMs ?? null;
         const found = ofGroup(group);
         return group[0].end === 'finished'
           ? found
-          : dated(found, atMs, imported, group.every(isRedone) ? 'over' : null);
+          : adjustForAge(found, atMs, imported, group.every(isRedone) ? 'over' : null);
       }),
-    ...merges.map((each) => dated(ofMerge(each), each.atMs, imported)),
+    ...merges.map((each) => adjustForAge(ofMerge(each), each.atMs, imported)),
     all.length === 0 && imported.whole.has('operator') && fact('fine', ['operator.none']),
   ];
 }
@@ -45,7 +45,7 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
 /** Returns the newest line of each operator, since a log reports an operator when it begins and again when it ends. */
 function lastAttempts(lines: readonly Operator[]): Operator[] {
   const newest = (some: readonly Operator[]) =>
-    bestOfEach(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
+    maxByPerKey(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
   // PD retries at once after a timeout, which must not hide that the operator keeps failing.
   const timeouts = newest(lines.filter(({ end }) => end !== 'running')).filter(
     ({ end }) => end === 'timeout',
@@ -105,8 +105,8 @@ function ofGroup(group: readonly [Operator, ...Operator[]]): Fact {
   const { name, end } = first;
   const step = stepOf(first);
   const store = storeIn(step);
-  const regions = ascending(group.map(({ region }) => region));
-  const takesMs = highest(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
+  const regions = sortedUnique(group.map(({ region }) => region));
+  const takesMs = maxBy(group, (each) => each.takesMs ?? 0)?.takesMs ?? null;
   const last = stepOf(first, -1);
   const kept = end === 'timeout' && name.includes('offline') && last.startsWith('remove') ? storeIn(last) : 0;
   return fact(

@@ -2,22 +2,22 @@ import { placeRegion } from '../../model/placement/choose.ts';
 import { isRuleSatisfied } from '../../model/placement/fit.ts';
 import { ruleName } from '../../model/placement/rules.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
-import { doubtOf } from '../doubt.ts';
+import { missingRulesWarning } from '../doubt.ts';
 import { replicasOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { fitter, labelled, ruleSetsOf, shapeOf } from '../fit.ts';
+import { regionFitter, labelledStore, ruleSetsOf, ruleShapeKey } from '../fit.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
-import { drAutoSync } from './dr-auto-sync.ts';
+import { drAutoSyncFact } from './dr-auto-sync.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { hasMajority } from '../voting.ts';
 
 const LISTED_MAX = 6;
 
 /** Returns facts on what the placement rules ask for, and on whether the stores and Regions satisfy them. */
-export function placement(imported: ImportedCluster): Maybe<Fact> {
-  const doubt = doubtOf(imported);
+export function placementFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const doubt = missingRulesWarning(imported);
   const isRead = imported.kinds.has('rules');
   return [
     doubt !== false && fact('unknown', ['rules.withheld'], [doubt]),
@@ -25,7 +25,7 @@ export function placement(imported: ImportedCluster): Maybe<Fact> {
     ...(doubt === false && imported.hasRules && imported.whole.has('store') ? unmet(imported) : []),
     ...(doubt === false ? misfits(imported) : []),
     ...policies(imported),
-    drAutoSync(imported),
+    drAutoSyncFact(imported),
     limits(imported),
   ];
 }
@@ -37,7 +37,7 @@ export function placement(imported: ImportedCluster): Maybe<Fact> {
 function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): Fact {
   const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
   const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
-  const alike = [...groupBy(inForce, shapeOf).values()];
+  const alike = [...groupBy(inForce, ruleShapeKey).values()];
   const overridden = rules.filter((rule) => pasted.has(rule)).length - inForce.length;
   return fact(
     'note',
@@ -62,7 +62,7 @@ function describe(rule: PlacementRule, others: number): Sentence {
 function unmet(imported: ImportedCluster): Fact[] {
   const stores = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
-    .map(({ id }) => labelled(id, imported));
+    .map(({ id }) => labelledStore(id, imported));
   return ruleSetsOf(imported).flatMap((rules) => {
     const empty = placeRegion(rules, stores).filter(({ store }) => store === null);
     return [...groupBy(empty, ({ rule }) => rule)].map(([rule, { length }]) =>
@@ -72,8 +72,8 @@ function unmet(imported: ImportedCluster): Fact[] {
 }
 
 /** Returns facts on Regions that do not fit their placement rules. Missing voters are reported with the health facts. */
-function misfits(imported: ImportedCluster): Maybe<Fact> {
-  const fitOf = fitter(imported);
+function misfits(imported: ImportedCluster): ListWithFalse<Fact> {
+  const fitOf = regionFitter(imported);
   const fits = imported.regions.flatMap((region) => {
     const isSettled =
       region.outgoing.length === 0 &&
@@ -89,7 +89,7 @@ function misfits(imported: ImportedCluster): Maybe<Fact> {
   });
   const byRule = groupBy(
     fits.filter(({ broken }) => imported.hasRules && broken !== undefined),
-    ({ broken }) => broken && `${shapeOf(broken.rule)} ${broken.replicas.length < broken.rule.count}`,
+    ({ broken }) => broken && `${ruleShapeKey(broken.rule)} ${broken.replicas.length < broken.rule.count}`,
   );
   const extra = idsOf(fits.filter(({ fit, broken }) => broken === undefined && fit.orphans.length > 0));
   const isKnown = imported.hasRules || imported.config.has('max-replicas') || imported.whole.has('region');
@@ -113,7 +113,7 @@ function misfits(imported: ImportedCluster): Maybe<Fact> {
 
 const POLICY_STATES = { PENDING: 'risk', INPROGRESS: 'note', SCHEDULED: 'fine' } as const;
 
-function policies(imported: ImportedCluster): Maybe<Fact> {
+function policies(imported: ImportedCluster): ListWithFalse<Fact> {
   return (['PENDING', 'INPROGRESS', 'SCHEDULED'] as const).map((state) => {
     const targets = imported.policies.filter((each) => each.state === state).map(({ target }) => target);
     return (

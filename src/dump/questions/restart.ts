@@ -1,9 +1,9 @@
-import { linesByRegion } from '../cluster.ts';
+import { logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { highest, idsOf, knowing } from '../lists.ts';
+import { maxBy, idsOf, withKnownFields } from '../lists.ts';
 import { durationMs, SECOND } from '../time.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** TiKV's default cdc.incremental-scan-concurrency. `MIB_PER_S` is the default cdc.incremental-scan-speed-limit. */
@@ -11,14 +11,14 @@ const SCANS = 6;
 const MIB_PER_S = 128;
 
 /** Returns facts on how long checkpoints stall after a store restarts, since each Region that the store leads is scanned again. */
-export function restart(imported: ImportedCluster): Maybe<Fact> {
-  const scans = [...linesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
+export function restartScanFacts(imported: ImportedCluster): ListWithFalse<Fact> {
+  const scans = [...logLinesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
     const ms = durationMs(fields['takes']);
     return ms === null ? [] : [{ id, ms }];
   });
-  const slowest = highest(scans, ({ ms }) => ms);
-  const store = highest(
-    knowing(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
+  const slowest = maxBy(scans, ({ ms }) => ms);
+  const store = maxBy(
+    withKnownFields(imported.tikv, 'leaders').filter(({ leaders }) => leaders > 0),
     ({ leaders }) => leaders,
   );
   const regions = idsOf(scans);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { answerText, regionText, rowKey, storeText } from '../compose.ts';
+import { pdCtlOutput, regionText, rowKey, storeText } from '../compose.ts';
 import type { RegionSketch, StoreSketch } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
-import { answerTo, importedFrom } from '../testing.ts';
+import { findingsText, importedFrom } from '../testing.ts';
 
 /** Parses stores 1, 2, 3 … from words of the form `zone`, `zone:Offline` or `zone+tiflash`. */
 const storesIn = (places: string, status: (id: number) => object = () => ({})): StoreSketch[] =>
@@ -35,12 +35,12 @@ const counted = (places: string, region_count: number, leaders: (id: number) => 
   });
 
 const config = (more: object = {}): string =>
-  answerText('config show', {
+  pdCtlOutput('config show', {
     schedule: {},
     replication: { 'max-replicas': 3, 'location-labels': 'zone', ...more },
   });
 const rules = (...list: object[]): string =>
-  answerText(
+  pdCtlOutput(
     'config placement-rules show',
     list.map((rule) => ({
       group_id: 'pd',
@@ -56,7 +56,7 @@ const FOLLOWER_ZONE = rules(
   { count: 2, ...inZones('a', 'b') },
   { id: 'far', role: 'follower', count: 1, ...inZones('c') },
 );
-const DR = answerText('config show replication-mode', {
+const DR = pdCtlOutput('config show replication-mode', {
   'replication-mode': 'dr-auto-sync',
   'dr-auto-sync': { 'label-key': 'zone', primary: 'a', dr: 'b', 'wait-store-timeout': '30s' },
 });
@@ -194,7 +194,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
     'nothing recognised',
   ],
 ])('%s', (_, text, says, never) => {
-  const answer = answerTo(text);
+  const answer = findingsText(text);
   expect(answer).toContain(says);
   expect(answer).not.toContain(never);
 });
@@ -215,11 +215,11 @@ test('a scenario carries no name, label or key of a rule, a policy or a site', (
         end_key: rowKey(7_777),
       },
     ),
-    answerText('config placement-rules rule-group show', [{ id: 'secretgroup', index: 1 }]),
+    pdCtlOutput('config placement-rules rule-group show', [{ id: 'secretgroup', index: 1 }]),
     DR.replace('"a"', '"secreta"').replace('"b"', '"secretb"'),
     '| TABLE secretdb.t | PRIMARY_REGION="secretregion" | PENDING |',
   ].join('\n');
-  expect(answerTo(text)).toContain('secretgroup/secretrule');
+  expect(findingsText(text)).toContain('secretgroup/secretrule');
   const scenario = JSON.stringify(must(simulationOf(importedFrom(text)).scenario, 'a scenario'));
   expect(scenario).not.toMatch(new RegExp(`secret|7777|${rowKey(7_777)}|${rowKey(50, 1)}`, 'i'));
 });

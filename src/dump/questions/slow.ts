@@ -1,6 +1,6 @@
-import { linesOf } from '../cluster.ts';
+import { logLinesOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { bestOfEach } from '../lists.ts';
+import { maxByPerKey } from '../lists.ts';
 import { durationMs } from '../time.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
@@ -11,8 +11,8 @@ export const SLOW_SCORE = 80;
 const STALLED_MS = 10;
 
 /** Returns facts on stores that report being slow, by their slow score or in their log. */
-export function slow(imported: ImportedCluster): Fact[] {
-  const polls = linesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
+export function slowStoreFacts(imported: ImportedCluster): Fact[] {
+  const polls = logLinesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
     const found = /store (\d+)\].* (\d+) entries/.exec(message);
     const ms = durationMs(fields['takes']);
     return found === null || ms === null
@@ -20,7 +20,7 @@ export function slow(imported: ImportedCluster): Fact[] {
       : [{ id: Number(found[1]), entries: Number(found[2]), ms, atMs }];
   });
   return [
-    ...bestOfEach(
+    ...maxByPerKey(
       polls,
       ({ id }) => id,
       ({ ms }) => ms,

@@ -1,10 +1,10 @@
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import { isDead, replicasOf, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
-import { add, idsOf, sum } from '../lists.ts';
+import { addCount, idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
-import type { Fact, Maybe } from './fact.ts';
+import type { Fact, ListWithFalse } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 /** The price of cross-zone traffic that simulated runs use, in US dollars per GB. */
@@ -13,7 +13,7 @@ const MINUTES_A_MONTH = 30 * 24 * 60;
 const SENDERS_MAX = 5;
 
 /** Returns facts on cross-zone traffic and its cost. A leader sends each write to every replica outside its zone. */
-export function traffic(imported: ImportedCluster, usdPerGb: number): Maybe<Fact> {
+export function trafficFacts(imported: ImportedCluster, usdPerGb: number): ListWithFalse<Fact> {
   const noWrites = fact('unknown', ['traffic.no-writes']);
   if (!imported.whole.has('region') || !imported.whole.has('store') || imported.zones.size < 2) {
     const rates = imported.heat.filter(({ of, regions }) => of === 'write' && regions === null);
@@ -29,7 +29,7 @@ export function traffic(imported: ImportedCluster, usdPerGb: number): Maybe<Fact
     for (const store of replicasOf(region)) {
       const to = zoneOf(store, imported);
       if (from !== to && from !== '' && to !== '' && !isDead(store, imported))
-        add(sent, from, region.written);
+        addCount(sent, from, region.written);
     }
   }
   const senders = [...sent].sort(([, a], [, b]) => b - a);

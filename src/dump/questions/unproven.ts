@@ -1,8 +1,8 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { ascending, idsOf, unique } from '../lists.ts';
+import { sortedUnique, idsOf, unique } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import type { Fact } from './fact.ts';
-import { unmatchedTrouble } from './instances.ts';
+import { unmatchedDownInstances } from './instances.ts';
 
 /** Turns a `fine` fact into an `unknown` one if it depends on data that was not read, and names that data. */
 
@@ -27,11 +27,11 @@ function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedClu
   const unlisted = whole.has('store')
     ? []
     : regions.flatMap(({ lacks, voters }) => (lacks?.health ? voters.filter((id) => !stores.has(id)) : []));
-  return ascending([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
+  return sortedUnique([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
 }
 
 /** Returns the facts of one topic, with each `fine` fact that the texts do not prove changed to `unknown`. */
-export function proven(facts: Fact[], topic: string, imported: ImportedCluster): Fact[] {
+export function downgradeUnproven(facts: Fact[], topic: string, imported: ImportedCluster): Fact[] {
   const fields = RESTS_ON[topic];
   if (fields === undefined || facts.every(({ state }) => state !== 'fine')) return facts;
   const unread = unique(imported.readings.flatMap(({ unreadFields }) => [...unreadFields])).filter((name) =>
@@ -39,7 +39,7 @@ export function proven(facts: Fact[], topic: string, imported: ImportedCluster):
   );
   const countsLiving = ['loss', 'leaders', 'plan'].includes(topic);
   const stores = countsLiving ? unknownStores(imported) : [];
-  const rows = countsLiving ? unmatchedTrouble(imported).map(({ address }) => address) : [];
+  const rows = countsLiving ? unmatchedDownInstances(imported).map(({ address }) => address) : [];
   const members = imported.isInvented ? [] : imported.members.filter(({ lacks }) => lacks?.state);
   const doubtAbout = ([id]: Sentence): Sentence | null => {
     if (id === 'pd.survives' && members.length > 0) return ['unproven.members'];

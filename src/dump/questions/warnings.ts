@@ -1,6 +1,6 @@
 import type { ImportedCluster } from '../cluster.ts';
-import { ascending, bestOfEach, groupBy, sum, unique } from '../lists.ts';
-import type { Warning } from '../read/warnings.ts';
+import { sortedUnique, maxByPerKey, groupBy, sum, unique } from '../lists.ts';
+import type { LogWarning } from '../read/warnings.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
@@ -8,9 +8,9 @@ import type { Fact } from './fact.ts';
  * Returns facts on the logs' other warnings and errors: errors first, then the most frequent. These are counts, and no verdict on the
  * cluster.
  */
-export function warnings({ readings }: ImportedCluster): Fact[] {
+export function logWarningFacts({ readings }: ImportedCluster): Fact[] {
   // The same log may have been pasted twice.
-  const all = bestOfEach(
+  const all = maxByPerKey(
     readings.flatMap((reading) => [...reading.warnings.values()]),
     ({ isError, message, count, firstMs, lastMs }) => [isError, message, count, firstMs, lastMs].join(),
     () => 0,
@@ -20,12 +20,15 @@ export function warnings({ readings }: ImportedCluster): Fact[] {
     .sort((a, b) => b.count - a.count)
     .map(({ group, count }) => {
       const [{ isError, message }] = group;
-      const of = <T>(pick: (each: Warning) => Iterable<T>): T[] =>
+      const of = <T>(pick: (each: LogWarning) => Iterable<T>): T[] =>
         unique(group.flatMap((each) => [...pick(each)]));
-      const times = ascending(
+      const times = sortedUnique(
         of(({ firstMs, lastMs }) => (firstMs === null ? [] : [firstMs, lastMs ?? firstMs])),
       );
-      const [regions, stores] = [ascending(of((each) => each.regions)), ascending(of((each) => each.stores))];
+      const [regions, stores] = [
+        sortedUnique(of((each) => each.regions)),
+        sortedUnique(of((each) => each.stores)),
+      ];
       const [changefeeds, codes] = [of((each) => each.changefeeds), of((each) => each.codes)];
       return fact(
         isError ? 'risk' : 'note',

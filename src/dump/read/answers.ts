@@ -1,17 +1,17 @@
-import { momentMs, plausible, SECOND, tsoMs } from '../time.ts';
-import { formsOf, readCells } from './cells.ts';
+import { parseTimeMs, plausibleTimeOrNull, SECOND, tsoMs } from '../time.ts';
+import { cellFormatsOf, readCells } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPlacement } from './placement.ts';
-import { complain, misread, misreadCell } from './reading.ts';
+import { reportProblem, reportBadEntry, reportBadCell } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { readRegion } from './regions.ts';
 import { readStores } from './stores.ts';
 
 /** The context in which a JSON value was pasted. */
-export interface Source {
+export interface JsonContext {
   readonly into: Reading;
   /** The command line above the JSON value; '' if none was pasted. */
   readonly command: string;
@@ -26,11 +26,11 @@ const SETTING =
 
 const CHECKPOINT_FIELDS = ['tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint-ts'];
 
-const HEAT_FORMS = formsOf({ id: 'region_id', number: 'store_bytes total_flow_bytes flow_bytes' });
-const SAFE_POINT_FORMS = formsOf({ count: 'expired_at' });
+const HEAT_FORMS = cellFormatsOf({ id: 'region_id', number: 'store_bytes total_flow_bytes flow_bytes' });
+const SAFE_POINT_FORMS = cellFormatsOf({ count: 'expired_at' });
 
 /** Recognises a pasted JSON value by its fields, and adds its contents to the reading. */
-export function readAnswer(value: Json | undefined, source: Source): void {
+export function readJsonOutput(value: Json | undefined, source: JsonContext): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
   const { into, isWhole } = source;
@@ -65,13 +65,13 @@ function isConfig(fields: Fields): boolean {
 }
 
 /** Reads the configuration of evict-leader or grant-leader. Only the command shows which of the two it is. */
-function readLeaderScheduler(fields: Fields, { into, command }: Source): void {
+function readLeaderScheduler(fields: Fields, { into, command }: JsonContext): void {
   const stores = command.includes('grant-leader') ? into.granted : into.evicted;
   for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
   into.kinds.add('scheduler');
 }
 
-function readList(list: Json[], source: Source): void {
+function readList(list: Json[], source: JsonContext): void {
   const { into, command } = source;
   const names = list.map(textOf).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
   const isNone = list.length === 0 && source.isWhole(list);
@@ -90,38 +90,38 @@ function readList(list: Json[], source: Source): void {
     if (kind !== undefined) {
       into.kinds.add(kind);
       into.whole.add(kind);
-    } else if (command === '') complain(into, ['read.empty', into.name]);
+    } else if (command === '') reportProblem(into, ['read.empty', into.name]);
   } else {
     for (const element of list) {
       if (typeof element === 'string') readOperator(element, into);
-      else readAnswer(element, source);
+      else readJsonOutput(element, source);
     }
   }
 }
 
-function readRegionList(fields: Fields, { into, command, regions, isWhole }: Source): void {
+function readRegionList(fields: Fields, { into, command, regions, isWhole }: JsonContext): void {
   const count = numberOf(fields['count']) ?? regions;
   into.kinds.add('region');
-  if (count > regions) complain(into, ['read.some-regions', into.name, regions, count]);
+  if (count > regions) reportProblem(into, ['read.some-regions', into.name, regions, count]);
   if (!isWhole(fields['regions']) || count !== regions) return;
   const what = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
   if (what !== undefined) into.checks.push({ what, found: regions });
-  else if (regions === 0) complain(into, ['read.empty', into.name]);
+  else if (regions === 0) reportProblem(into, ['read.empty', into.name]);
   else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) into.whole.add('region');
 }
 
-function readStoreList(fields: Fields, { into, command, isWhole }: Source): void {
+function readStoreList(fields: Fields, { into, command, isWhole }: JsonContext): void {
   const elements = listOf(fields['stores']);
   const stores = readStores(elements, into);
   const count = numberOf(fields['count']) ?? elements.length;
-  if (count > stores.length) complain(into, ['read.some-stores', into.name, stores.length, count]);
+  if (count > stores.length) reportProblem(into, ['read.some-stores', into.name, stores.length, count]);
   // If no command was pasted, a list in which no store is Up is more likely the output of `store check` than all stores.
   const chosen =
     command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
   if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
 }
 
-function readConfig(fields: Fields, { into, isWhole }: Source): void {
+function readConfig(fields: Fields, { into, isWhole }: JsonContext): void {
   into.kinds.add('config');
   if (isWhole(fields['schedule']) || ('merge-schedule-limit' in fields && isWhole(fields)))
     into.whole.add('config');
@@ -131,7 +131,7 @@ function readConfig(fields: Fields, { into, isWhole }: Source): void {
         into.config.set(name, Array.isArray(value) ? value.map(textOf).join(',') : textOf(value));
 }
 
-function readSafePoints(fields: Fields, { into, isWhole }: Source): void {
+function readSafePoints(fields: Fields, { into, isWhole }: JsonContext): void {
   const list = fields['service_gc_safe_points'];
   into.kinds.add('service-gc-safepoint');
   if (isWhole(list)) into.whole.add('service-gc-safepoint');
@@ -140,17 +140,17 @@ function readSafePoints(fields: Fields, { into, isWhole }: Source): void {
     readCells([point], SAFE_POINT_FORMS, () => ['entry', i + 1], into);
     const tso = textOf(point['safe_point']);
     const atMs = tso === '0' ? 0 : tsoMs(tso);
-    const expiresMs = plausible((numberOf(point['expired_at']) ?? 0) * SECOND);
+    const expiresMs = plausibleTimeOrNull((numberOf(point['expired_at']) ?? 0) * SECOND);
     if (atMs !== null) into.safePoints.push({ service: textOf(point['service_id']), tso, atMs, expiresMs });
     else {
-      misread(into, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
+      reportBadEntry(into, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
       into.whole.delete('service-gc-safepoint');
     }
   }
 }
 
 /** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
-function readChangefeed(fields: Fields, { into, command }: Source): void {
+function readChangefeed(fields: Fields, { into, command }: JsonContext): void {
   const all = {
     ...fields,
     ...fieldsOf(fields['summary']),
@@ -161,7 +161,7 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
     const name = names.find((each) => (all[each] ?? null) !== null) ?? '';
     const tso = textOf(all[name]);
     // A timestamp of 0 is valid: the changefeed has not started.
-    if (tsoMs(tso) === null && !/^0?$/.test(tso)) misreadCell(into, null, name, 'timestamp', all[name]);
+    if (tsoMs(tso) === null && !/^0?$/.test(tso)) reportBadCell(into, null, name, 'timestamp', all[name]);
     return tsoMs(tso);
   };
   const checkpointMs = timeIn(...CHECKPOINT_FIELDS);
@@ -182,7 +182,7 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
       ...status,
       checkpointMs,
       resolvedMs: timeIn('resolved_ts', 'resolved-ts'),
-      errorMs: momentMs(textOf(error['time'])),
+      errorMs: parseTimeMs(textOf(error['time'])),
     });
 }
 
@@ -194,19 +194,19 @@ function errorCode(error: Fields): string {
 }
 
 /** Reads the output of `hot store`. */
-function readStoreRates(fields: Fields, { into, isWhole }: Source): void {
+function readStoreRates(fields: Fields, { into, isWhole }: JsonContext): void {
   into.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {
     const rates = fields[`bytes-${of}-rate`];
     for (const [store, bytes] of Object.entries(isWhole(rates) ? fieldsOf(rates) : {}))
       if (numberOf(bytes) === null)
-        misreadCell(into, ['store', numberOf(store) ?? 0], `bytes-${of}-rate`, 'number', bytes);
+        reportBadCell(into, ['store', numberOf(store) ?? 0], `bytes-${of}-rate`, 'number', bytes);
       else into.heat.push({ of, store: numberOf(store) ?? 0, bytes: numberOf(bytes) ?? 0, regions: null });
   }
 }
 
 /** Reads the output of `hot read` or `hot write`, or an excerpt of it with some stores. */
-function readHeat(fields: Fields, { into, command, isWhole }: Source): void {
+function readHeat(fields: Fields, { into, command, isWhole }: JsonContext): void {
   const stores = [fields['as_leader'], fields['as_peer'], fields]
     .map((each) => Object.entries(fieldsOf(each)))
     .find(({ length }) => length > 0);

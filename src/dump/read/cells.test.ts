@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { decodeText } from '../../base/text.ts';
 import { regionText, rowKey, storeText } from '../compose.ts';
 import { findingsOf } from '../questions/index.ts';
-import { answerTo, importedFrom } from '../testing.ts';
+import { findingsText, importedFrom } from '../testing.ts';
 
 const GIB = 1_024 * 1_024 * 1_024;
 const problemsOf = (...texts: string[]) => findingsOf(importedFrom(...texts)).problems;
@@ -32,7 +32,7 @@ describe('numbers in a table', () => {
 2;10.0.0.2:20160;Up;1,5TiB;900,5GiB;2.636;7.912
 3;10.0.0.3:20160;Down;1,5TiB;900,5GiB;2.636;7.912
 `;
-    expect(answerTo(text)).toMatch(
+    expect(findingsText(text)).toMatch(
       /Store 1 counts as full.*120\.5 GiB of 1\.5 TiB.*7,912 replicas and 2,636/,
     );
     expect(problemsOf(text)).toEqual([]);
@@ -67,18 +67,18 @@ describe('numbers in a table', () => {
     ['3 Go|79|1', 'used_size: expected a size', { used: null }],
     ['3GiB|7.9E+03|1', 'region_count: expected all digits', { replicas: 7_900 }],
   ])('%s are named with their line', (cells, words, store) => {
-    expect(answerTo(storeOf(cells))).toContain(`text: line 2: ${words}`);
+    expect(findingsText(storeOf(cells))).toContain(`text: line 2: ${words}`);
     expect(importedFrom(storeOf(cells)).stores.get(1)).toMatchObject(store);
   });
 
   test('a rounded id joins no two Regions', () => {
     const text = PEERS.replaceAll(/^1[01],/gm, '1.23E+11,');
-    expect(answerTo(text)).toContain('6 lines (2, 3, 4, 5, 6, 7): region_id: expected all digits');
+    expect(findingsText(text)).toContain('6 lines (2, 3, 4, 5, 6, 7): region_id: expected all digits');
     expect(importedFrom(text).regions.map(({ id }) => id)).toEqual([12]);
   });
 
   test('a comma without quotes is named by the count of cells', () => {
-    expect(answerTo('ADDRESS,CAPACITY,AVAILABLE\nkv-1:20160,1,5TiB,1TiB\n')).toContain(
+    expect(findingsText('ADDRESS,CAPACITY,AVAILABLE\nkv-1:20160,1,5TiB,1TiB\n')).toContain(
       'line 2, which has 4 cells where the header has 3',
     );
   });
@@ -108,7 +108,7 @@ describe('a field that cannot be read', () => {
     ['{"1": {"add-peer": "x", "remove-peer": 15}}\n', 'store 1: add-peer: expected a number'],
     ['{"id":"a","checkpoint_tso":"4,5E+17"}\n', 'checkpoint_tso: expected a timestamp'],
   ])('is named (%#)', (text, words) => {
-    expect(answerTo(text)).toContain(words);
+    expect(findingsText(text)).toContain(words);
   });
 
   test('is not the 0 that an old PD leaves out', () => {
@@ -126,7 +126,7 @@ describe('a field that cannot be read', () => {
   ])('leaves no loss fine: %s', (_, texts) => {
     expect(fineOf('loss', STORES, PEERS)).toContain('all.any-store');
     expect(fineOf('loss', ...texts)).toEqual([]);
-    expect(answerTo(...texts)).not.toMatch(/lost the majority|fewer than 3/);
+    expect(findingsText(...texts)).not.toMatch(/lost the majority|fewer than 3/);
   });
 
   test('leaves the health open where it is a disk', () => {
@@ -164,7 +164,7 @@ describe('tiup cluster display', () => {
   test('has nothing fine while PD is down', () => {
     const text = display({ pd: 'Down,Down,Down', tidb: 'Down', tikv: 'N/A,N/A,N/A' });
     expect([...fineOf('broken', text), ...fineOf('loss', text)]).toEqual([]);
-    expect(answerTo(text)).toContain('PD does not answer, so their states are not known');
+    expect(findingsText(text)).toContain('PD does not answer, so their states are not known');
   });
 
   test.each(['N/A', 'Unknown', '-'])('does not take a store that is %s for a tombstone', (status) => {
@@ -187,15 +187,17 @@ describe('tiup cluster display', () => {
 
   test('names a dead store once, also where no text gives its id', () => {
     const text = display({ ...UP, tikv: 'Up,Up,Down' });
-    expect(answerTo(text)).toContain('Store 3 is Down');
+    expect(findingsText(text)).toContain('Store 3 is Down');
     expect(rowsOf(text)).toEqual([]);
     expect(rowsOf(text, REGIONS)).toEqual(['broken tikv Down 10.0.1.3:80']);
     expect(fineOf('loss', text, REGIONS)).toEqual(['pd.survives']);
   });
 
   test('names a row that is damaged or missing', () => {
-    expect(answerTo(display(UP).replace(/(10\.0\.1\.2:80).*/, '$1  tikv'))).toContain('damaged in line 6');
-    expect(answerTo(display(UP).replace(/10\.0\.1\.2:80.*\n/, ''))).toContain('5 of the 6 rows');
+    expect(findingsText(display(UP).replace(/(10\.0\.1\.2:80).*/, '$1  tikv'))).toContain(
+      'damaged in line 6',
+    );
+    expect(findingsText(display(UP).replace(/10\.0\.1\.2:80.*\n/, ''))).toContain('5 of the 6 rows');
   });
 });
 
@@ -225,10 +227,10 @@ describe('aliases in a topology', () => {
 
   test('are refused by name where they nest too deeply, or have no anchor', () => {
     const levels = [1, 2, 3, 4, 5, 6].map((i) => `  a${i}: &a${i} [${`*a${i - 1}, `.repeat(9)}x]\n`);
-    expect(answerTo(`global:\n  a0: &a0 x\n${levels.join('')}${topology('{}', 0)}`)).toMatch(
+    expect(findingsText(`global:\n  a0: &a0 x\n${levels.join('')}${topology('{}', 0)}`)).toMatch(
       /^text: line 8: aliases such as \*a5 expand to thousands of copies/,
     );
-    expect(answerTo(topology('*other', 2))).toMatch(/^text: line 5: the alias \*other has no anchor/);
+    expect(findingsText(topology('*other', 2))).toMatch(/^text: line 5: the alias \*other has no anchor/);
   });
 });
 

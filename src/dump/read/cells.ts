@@ -1,28 +1,30 @@
 import { readKey } from '../keys.ts';
 import { fieldsOf, JsonReader, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { numeralOf, onlyMark } from './numerals.ts';
+import { numeralOf, onlyDecimalMark } from './numerals.ts';
 import type { DecimalMark } from './numerals.ts';
-import { misreadCell, STORE_STATES } from './reading.ts';
-import type { Form, Place, Reading } from './reading.ts';
+import { reportBadCell, STORE_STATES } from './reading.ts';
+import type { CellFormat, CellLocation, Reading } from './reading.ts';
 
 /** Validates and converts table cells and JSON fields before they are used, so that none is misread or dropped silently. */
 
-export type Forms = ReadonlyMap<string, Form>;
+export type CellFormats = ReadonlyMap<string, CellFormat>;
 
 /** Builds the map from each field's name to its format, given a space-separated list of names for each format. */
-export const formsOf = (names: Partial<Record<Form, string>>): Forms =>
+export const cellFormatsOf = (names: Partial<Record<CellFormat, string>>): CellFormats =>
   new Map(
-    Object.entries(names).flatMap(([form, list]) => list.split(' ').map((name) => [name, form as Form])),
+    Object.entries(names).flatMap(([form, list]) =>
+      list.split(' ').map((name) => [name, form as CellFormat]),
+    ),
   );
 
 /** Matches a key that was masked or shortened: by people, or by PD, which prints a question mark with redact-info-log. */
 export const MASKED_KEY = /^\?$|xxx|yyy|\*|\.{3}|…/i;
 /** Matches a size such as `446.8GiB`, `537 GB`, or a number of bytes. */
 const SIZE = /^(.*\d) *(?:([KMGTPE])(I)?)?(B)?$/i;
-const NUMERIC: readonly Form[] = ['id', 'count', 'number', 'size'];
+const NUMERIC: readonly CellFormat[] = ['id', 'count', 'number', 'size'];
 /** The formats for which an empty cell is an error. In other formats, an empty cell only means that there is no value. */
-const NEEDED: readonly Form[] = ['id', 'flag', 'state', 'peer-state'];
+const NEEDED: readonly CellFormat[] = ['id', 'flag', 'state', 'peer-state'];
 const STATE = new RegExp(`^(?:${STORE_STATES.join('|')})$`, 'i');
 
 /**
@@ -45,8 +47,8 @@ interface Notation {
  */
 export function readCells(
   rows: readonly Fields[],
-  forms: Forms,
-  placeOf: (row: Fields, index: number) => Place,
+  forms: CellFormats,
+  placeOf: (row: Fields, index: number) => CellLocation,
   into: Reading,
   hasSemicolons = false,
 ): void {
@@ -63,7 +65,7 @@ export function readCells(
       const { value, expected } = NUMERIC.includes(form)
         ? figureOf(given, form, notationOfRows)
         : outcome(wordOf(given, form), form);
-      if (expected !== undefined) misreadCell(into, placeOf(row, i), name, expected, given);
+      if (expected !== undefined) reportBadCell(into, placeOf(row, i), name, expected, given);
       if (value !== given) changes.push([row, name, value]);
     }
   // Apply the changes last, because the notation is inferred from all cells as they were written.
@@ -73,20 +75,20 @@ export function readCells(
 /** A cell's parsed value, or the format that was expected instead. A rounded number has both. */
 interface Outcome {
   readonly value?: Json;
-  readonly expected?: Form;
+  readonly expected?: CellFormat;
 }
 
-const outcome = (value: Json | undefined, form: Form): Outcome =>
+const outcome = (value: Json | undefined, form: CellFormat): Outcome =>
   value === undefined ? { expected: form } : { value };
-const isWhole = (form: Form): boolean => form === 'id' || form === 'count';
+const isWhole = (form: CellFormat): boolean => form === 'id' || form === 'count';
 
-function fits(value: number, form: Form): boolean {
+function fits(value: number, form: CellFormat): boolean {
   if (form === 'id') return Number.isSafeInteger(value) && value >= 0;
   return value >= 0 && (form === 'count' ? Number.isInteger(value) : Number.isFinite(value));
 }
 
 /** Splits a cell into its digits and the bytes of its unit. `unit` is null if the cell has none. */
-function partsOf(text: string, form: Form): { digits: string; unit: number | null } {
+function partsOf(text: string, form: CellFormat): { digits: string; unit: number | null } {
   const [, digits = text, prefix, binary, bytes] = (form === 'size' ? SIZE.exec(text) : null) ?? [];
   if (prefix === undefined) return { digits, unit: bytes === undefined ? null : 1 };
   let unit = 1;
@@ -94,7 +96,7 @@ function partsOf(text: string, form: Form): { digits: string; unit: number | nul
   return { digits, unit };
 }
 
-function figureOf(given: Json, form: Form, notation: () => Notation): Outcome {
+function figureOf(given: Json, form: CellFormat, notation: () => Notation): Outcome {
   const plain = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
   if (typeof plain === 'number') return outcome(fits(plain, form) ? plain : undefined, form);
   const { digits, unit } = partsOf(textOf(given), form);
@@ -112,7 +114,7 @@ function figureOf(given: Json, form: Form, notation: () => Notation): Outcome {
 }
 
 /** Returns the decimal mark with which to read an ambiguous number such as `1.234` or `1,234`; null if nothing decides it. */
-function markFor(digits: string, form: Form, hasUnit: boolean, notation: Notation): DecimalMark | null {
+function markFor(digits: string, form: CellFormat, hasUnit: boolean, notation: Notation): DecimalMark | null {
   const { numbers, sizes, hasSemicolons } = notation;
   const hasDot = digits.includes('.');
   if (hasUnit) {
@@ -126,7 +128,7 @@ function markFor(digits: string, form: Form, hasUnit: boolean, notation: Notatio
   return hasDot && !hasSemicolons ? '.' : null;
 }
 
-function notationOf(rows: readonly Fields[], forms: Forms, hasSemicolons: boolean): Notation {
+function notationOf(rows: readonly Fields[], forms: CellFormats, hasSemicolons: boolean): Notation {
   const ofSizes = new Set<DecimalMark | null>();
   const ofNumbers = new Set<DecimalMark | null>();
   const ofCounts = new Set<DecimalMark | null>();
@@ -135,9 +137,9 @@ function notationOf(rows: readonly Fields[], forms: Forms, hasSemicolons: boolea
       const given = row[name];
       if (typeof given !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(given)) continue;
       const { digits, unit } = partsOf(given.trim(), form);
-      (unit === null ? ofNumbers : ofSizes).add(onlyMark(digits));
+      (unit === null ? ofNumbers : ofSizes).add(onlyDecimalMark(digits));
       // Counts are integers, so the dot in a count such as 7.912 separates thousands.
-      if (isWhole(form)) ofCounts.add(onlyMark(digits, Number.isInteger));
+      if (isWhole(form)) ofCounts.add(onlyDecimalMark(digits, Number.isInteger));
     }
   const agreed = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
     marks.delete(null);
@@ -147,7 +149,7 @@ function notationOf(rows: readonly Fields[], forms: Forms, hasSemicolons: boolea
   return { numbers: shown === undefined ? agreed(ofCounts) : shown, sizes: agreed(ofSizes), hasSemicolons };
 }
 
-const WORDS: Partial<Record<Form, RegExp>> = {
+const WORDS: Partial<Record<CellFormat, RegExp>> = {
   state: STATE,
   'peer-state': /^(?:normal|pending|down)$/i,
   time: /^\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)? ?(?:Z|[+-]\d\d:?\d\d(?: \w+)?)?$/,
@@ -155,7 +157,7 @@ const WORDS: Partial<Record<Form, RegExp>> = {
 };
 
 /** Parses a cell that is not numeric; undefined if the cell does not match its format. */
-function wordOf(given: Json, form: Form): Json | undefined {
+function wordOf(given: Json, form: CellFormat): Json | undefined {
   const text = textOf(given);
   if (form === 'labels') return labelsOf(given);
   // A spreadsheet may format the codes 0, 1 and 2 like any other number, such as `1.00`.

@@ -1,9 +1,9 @@
 import { readCells } from './cells.ts';
 import type { Fields } from './json.ts';
-import type { Form, Reading } from './reading.ts';
+import type { CellFormat, Reading } from './reading.ts';
 
 /** The settings of PD that facts and plans use. */
-const SETTINGS: readonly (readonly [Form, RegExp])[] = [
+const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
   ['count', /^max-(?:replicas|merge-region-\w+|snapshot-count|pending-peer-count)$|-schedule-limit$/],
   ['number', /^(?:low-space|high-space|tolerant-size)-ratio$/],
   ['duration', /^(?:max-store-down-time|split-merge-interval)$/],
@@ -13,7 +13,7 @@ const SETTINGS: readonly (readonly [Form, RegExp])[] = [
 /** Normalizes the values of settings to PD's spelling. A setting that cannot be parsed is reported and removed, so that its default applies. */
 export function checkSettings(config: Map<string, string>, into: Reading): void {
   const row: Fields = {};
-  const forms = new Map<string, Form>();
+  const forms = new Map<string, CellFormat>();
   for (const [name, value] of config) {
     const form = SETTINGS.find(([, names]) => names.test(name))?.[0];
     if (form === undefined) continue;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { answerTo, importedFrom } from '../testing.ts';
+import { findingsText, importedFrom } from '../testing.ts';
 
 describe('a figure that a text lacks', () => {
   it('is not taken for 0', () => {
-    const answer = answerTo('{"store":{"id":6,"version":"8.5.2","state_name":"Offline"}}');
+    const answer = findingsText('{"store":{"id":6,"version":"8.5.2","state_name":"Offline"}}');
     expect(answer).toContain('The text does not say how many replicas it still has');
-    expect(answerTo('{"store":{"id":6,"state_name":"Down"}}')).not.toContain('PD counts');
+    expect(findingsText('{"store":{"id":6,"state_name":"Down"}}')).not.toContain('PD counts');
   });
 
   it('does not keep the other figures from answering', () => {
     expect(
-      answerTo('| STORE_ID | STORE_STATE_NAME | LEADER_COUNT |\n| 1 | Up | 4000 |\n| 3 | Up | 12 |\n'),
+      findingsText('| STORE_ID | STORE_STATE_NAME | LEADER_COUNT |\n| 1 | Up | 4000 |\n| 3 | Up | 12 |\n'),
     ).toContain('store 1 has 4,000, store 3 has 12');
   });
 

@@ -5,9 +5,9 @@ import type { Fields } from './json.ts';
 
 /** Matches the file name and line number that grep may print before a line. */
 const PREFIX = String.raw`^(?:[\w./-]+?[:-])?\s*`;
-export const MEMBER = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
+export const JSON_MEMBER_LINE = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
 /** Matches a line that opens a JSON list or object, which a grep pattern such as `store` also selects. */
-export const OPENER = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*([[{])$`);
+export const JSON_OPENING_LINE = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*([[{])$`);
 const STRUCTURE = new RegExp(String.raw`${PREFIX}(?:"[\w-]+":\s*)?[[\]{}]+,?$`);
 /** How many lines are examined to recognise grep's output. The tail of a truncated JSON value looks the same until its first brace. */
 const LOOK_AHEAD = 40;
@@ -27,7 +27,7 @@ class Brackets {
 
   /** Records a line that opens or closes brackets. Returns false for any other line. */
   take(line: string): boolean {
-    const [, name, bracket] = OPENER.exec(line) ?? [];
+    const [, name, bracket] = JSON_OPENING_LINE.exec(line) ?? [];
     if (name === undefined && !STRUCTURE.test(line)) return false;
     this.beginsList = bracket === '[';
     this.hasBraces ||= !this.beginsList;
@@ -41,7 +41,11 @@ class Brackets {
 }
 
 /** Parses grep's output from `at` into records, and returns where it ends. Null if the text is instead JSON whose beginning is missing. */
-export function grepped(text: string, at: number, isSaid: boolean): { rows: Fields[]; end: number } | null {
+export function parseGrepOutput(
+  text: string,
+  at: number,
+  isSaid: boolean,
+): { rows: Fields[]; end: number } | null {
   const rows: Fields[] = [{}];
   const brackets = new Brackets();
   let isSure = isSaid;
@@ -49,7 +53,7 @@ export function grepped(text: string, at: number, isSaid: boolean): { rows: Fiel
   for (let count = 0; end < text.length; count++) {
     const next = text.indexOf('\n', end);
     const line = text.slice(end, next < 0 ? text.length : next).trim();
-    const [, name, given = ''] = MEMBER.exec(line) ?? [];
+    const [, name, given = ''] = JSON_MEMBER_LINE.exec(line) ?? [];
     const row = rows.at(-1) ?? {};
     if (name !== undefined) brackets.member(name in row);
     if (name === 'key' || name === 'value') {

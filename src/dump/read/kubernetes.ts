@@ -1,10 +1,10 @@
 import { unique } from '../lists.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { misread } from './reading.ts';
+import { reportBadEntry } from './reading.ts';
 import type { Reading, Server } from './reading.ts';
-import { memberOf, serverOf } from './servers.ts';
-import { elementOf, readStores } from './stores.ts';
+import { pdMemberOf, serverOf } from './servers.ts';
+import { storeJsonOfRow, readStores } from './stores.ts';
 
 /** Reads a `TidbCluster` of TiDB Operator 1, the values of its old Helm chart, and the groups of Operator 2. */
 
@@ -59,7 +59,7 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
   const servers = groups.flatMap(({ name, role, spec }) => {
     const count = numberOf(spec['replicas']) ?? Infinity;
     if (count > PODS_MAX)
-      return misread(into, `${role}.replicas`, `0 to ${PODS_MAX}`, spec['replicas']) ?? [];
+      return reportBadEntry(into, `${role}.replicas`, `0 to ${PODS_MAX}`, spec['replicas']) ?? [];
     const zones = zonesOf(spec);
     if (role === 'tikv')
       into.assumed.push(
@@ -90,11 +90,11 @@ function readStatus(groups: readonly Group[], isWhole: boolean, into: Reading): 
       }),
     ),
   );
-  if (readStores(rows.map(elementOf), into).length === rows.length && isWhole) into.whole.add('store');
+  if (readStores(rows.map(storeJsonOfRow), into).length === rows.length && isWhole) into.whole.add('store');
   const servers = groups.flatMap(({ role, status }) =>
     role === 'pd'
       ? [...valuesOf(status['members']), ...valuesOf(status['peerMembers'])].flatMap(
-          (each) => memberOf(each, into) ?? [],
+          (each) => pdMemberOf(each, into) ?? [],
         )
       : [],
   );

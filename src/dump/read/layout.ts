@@ -3,14 +3,14 @@ import type { Document } from 'yaml';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
 import { readKubernetes } from './kubernetes.ts';
-import { misreadCell } from './reading.ts';
+import { reportBadCell } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { serverOf } from './servers.ts';
 
 /** Reads the layout of a cluster that may not exist yet: tiup's topology file, or the resources of TiDB Operator. */
 
 /** Matches a line with which a topology file or a Kubernetes resource begins. */
-export const YAML_BEGINS =
+export const YAML_FIRST_LINE =
   /^\s*(?:(?:global|monitored|server_configs|component_versions|topology|spec|metadata|rbac|pd|tikv|[a-z_]+_servers):\s*(?:#.*|[[{].*)?$|(?:apiVersion|kind|clusterName|tidb_version): )/;
 const YAML_LINE = /^(?:[\w."'/-]+:(?:\s|$)|- |---|<<:)/;
 /** The most characters of YAML that are read: far more than a thousand servers need. */
@@ -115,7 +115,7 @@ function readTopology(document: Fields, isWhole: boolean, into: Reading): boolea
       });
       const host = textOf(server['host']);
       if (textOf(server[portName]) !== '' && numberOf(server[portName]) === null)
-        misreadCell(into, null, `${host}: ${portName}`, 'count', server[portName]);
+        reportBadCell(into, null, `${host}: ${portName}`, 'count', server[portName]);
       const address = `${host.includes(':') ? `[${host}]` : host}:${numberOf(server[portName]) ?? usual}`;
       return serverOf(role, address, { labels: new Map(labels) }) ?? [];
     }),

@@ -1,4 +1,4 @@
-import { momentMs, tsoMs } from '../time.ts';
+import { parseTimeMs, tsoMs } from '../time.ts';
 
 /** The kinds of log line that facts are made from, and what their fields mean. */
 
@@ -52,9 +52,9 @@ export type LogKind = (typeof KNOWN)[number][0];
 const ANY = new RegExp(KNOWN.map(([, { source }]) => source.replace(/^\^/, '')).join('|'));
 
 /** A quick test for whether a log line may be of a known kind. Most lines are not, and their fields then need no parsing. */
-export const mayBeKnown = (line: string): boolean => ANY.test(line);
+export const mayBeKnownLogLine = (line: string): boolean => ANY.test(line);
 
-export function kindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
+export function logKindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
   const [kind = null, , ...needs] = KNOWN.find(([, pattern]) => pattern.test(said)) ?? [];
   const has = (name: string): boolean =>
     /(?:ts|safepoint)$/.test(name) ? tsoMs(fields[name]) !== null : (fields[name] ?? '') !== '';
@@ -62,13 +62,13 @@ export function kindOf(said: string, fields: Readonly<Record<string, string>>): 
 }
 
 /** Normalizes the field names that differ between releases and components, and extracts the fields of a slow Region from their JSON. */
-export function withUsualNames(message: string, given: Record<string, string>): Record<string, string> {
+export function normalizeLogFields(message: string, given: Record<string, string>): Record<string, string> {
   const { slowregion = '', region = '', namespace = given['keyspace'] } = given;
   const inner = (name: string): string | undefined =>
     new RegExp(`(?:${name})\\\\?": ?\\\\?"?([\\w:.+-]+)\\\\?["},]`).exec(slowregion)?.[1];
   const changefeed = (given['changefeed'] ?? given['changefeedid'])?.replace(/^default\//, '');
   const isQualified = changefeed?.includes('/') === true || (namespace ?? 'default') === 'default';
-  const created = momentMs(inner('Created') ?? '');
+  const created = parseTimeMs(inner('Created') ?? '');
   const found = {
     regionid: [given['regionid'], inner('RegionID'), region, /^\[region (\d+)\]/.exec(message)?.[1]].find(
       (id) => /^[1-9]\d{0,14}$/.test(id ?? ''),

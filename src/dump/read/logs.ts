@@ -1,7 +1,7 @@
-import { durationMs, momentMs } from '../time.ts';
+import { durationMs, parseTimeMs } from '../time.ts';
 import { unquote } from './json.ts';
 import type { Fields } from './json.ts';
-import { kindOf, mayBeKnown, withUsualNames } from './log-kinds.ts';
+import { logKindOf, mayBeKnownLogLine, normalizeLogFields } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
 import type { Operator, Reading } from './reading.ts';
 import { countWarning } from './warnings.ts';
@@ -52,7 +52,7 @@ export function readLogLine(line: string, into: Reading): boolean {
   const head = HEAD.exec(line);
   if (head === null) return readPlainLine(line, into);
   const [, time = '', level = ''] = head;
-  if ((level === 'INFO' || level === 'DEBUG') && !mayBeKnown(line)) {
+  if ((level === 'INFO' || level === 'DEBUG') && !mayBeKnownLogLine(line)) {
     seen(time, into);
     return true;
   }
@@ -91,7 +91,7 @@ export function readJsonLog(line: Fields, into: Reading): void {
 type Field = readonly [name: string, value: string];
 
 function seen(time: string, into: Reading): number | null {
-  const atMs = momentMs(time);
+  const atMs = parseTimeMs(time);
   if (atMs !== null) into.loggedMs = Math.max(atMs, into.loggedMs ?? 0);
   into.kinds.add('log');
   return atMs;
@@ -109,12 +109,12 @@ function operatorEnd(message: string): Operator['end'] {
 
 function take(time: string, level: string, message: string, given: readonly Field[], into: Reading): void {
   const atMs = seen(time, into);
-  const fields = withUsualNames(
+  const fields = normalizeLogFields(
     message,
     Object.fromEntries(given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value])),
   );
   const said = `${message} ${fields['err'] ?? fields['error'] ?? ''}`;
-  const kind = kindOf(said, fields);
+  const kind = logKindOf(said, fields);
   if (kind === null) countWarning({ level, message, said, atMs, fields }, into.warnings);
   else if (kind === 'operator') {
     const end = operatorEnd(message);

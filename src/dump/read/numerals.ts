@@ -28,7 +28,10 @@ export function numeralOf(text: string, mark: DecimalMark): Numeral | null {
 }
 
 /** Returns the only decimal mark with which the text is a number that `fits`. Null if both marks work, or neither. */
-export function onlyMark(text: string, fits: (value: number) => boolean = () => true): DecimalMark | null {
+export function onlyDecimalMark(
+  text: string,
+  fits: (value: number) => boolean = () => true,
+): DecimalMark | null {
   const [dot, comma] = (['.', ','] as const).map((mark) => {
     const read = numeralOf(text, mark);
     return read !== null && fits(read.value);

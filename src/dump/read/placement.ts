@@ -3,15 +3,15 @@ import type { LabelConstraint } from '../../model/placement/labels.ts';
 import { RULE_ROLES } from '../../model/placement/rules.ts';
 import type { PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import { readKey } from '../keys.ts';
-import type { Source } from './answers.ts';
-import { formsOf, readCells } from './cells.ts';
+import type { JsonContext } from './answers.ts';
+import { cellFormatsOf, readCells } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { misread } from './reading.ts';
+import { reportBadEntry } from './reading.ts';
 import type { Reading } from './reading.ts';
 
 /** What one pasted text says about placement rules, store limits and the replication mode. */
-export interface Placement {
+export interface PlacementReading {
   /** The placement rules, with keys in hexadecimal and label names in lower case, as in Regions and stores. */
   readonly rules: PlacementRule[];
   readonly groups: RuleGroup[];
@@ -36,7 +36,7 @@ const COUNT_MAX = 16;
 /** Matches commands and URLs that return only some of the placement rules. */
 const SOME_RULES = /--(?:group|id|region)\b|rule-bundle get|rules\/(?:group|region|key)|rule\/\w/;
 
-const LIMIT_FORMS = formsOf({ number: 'add-peer remove-peer rate' });
+const LIMIT_FORMS = cellFormatsOf({ number: 'add-peer remove-peer rate' });
 
 const isRule = (fields: Fields): boolean => 'group_id' in fields && ('role' in fields || 'count' in fields);
 const isBundle = (fields: Fields): boolean => 'group_id' in fields && 'rules' in fields;
@@ -50,7 +50,7 @@ const isGroup = (fields: Fields, command: string): boolean =>
   ('index' in fields || 'override' in fields || /rule.group/.test(command));
 
 /** Reads rules, rule bundles, rule groups, store limits and the replication mode. False when the value is none of them. */
-export function readPlacement(value: Json | undefined, source: Source): boolean {
+export function readPlacement(value: Json | undefined, source: JsonContext): boolean {
   const { into, command, isWhole } = source;
   const items = (Array.isArray(value) ? value : [value]).map(fieldsOf);
   const isList = Array.isArray(value) && isWhole(value);
@@ -90,7 +90,7 @@ function readBundle(bundle: Fields, into: Reading): boolean {
 
 function readRule(fields: Fields, path: string, into: Reading): boolean {
   const refuse = (name: string, expected: string): false =>
-    misread(into, `${path}.${name}`, expected, fields[name]) ?? false;
+    reportBadEntry(into, `${path}.${name}`, expected, fields[name]) ?? false;
   const role = RULE_ROLES.find((each) => each === textOf(fields['role']).toLowerCase());
   if (role === undefined) return refuse('role', RULE_ROLES.join(', '));
   const count = numberOf(fields['count']) ?? 0;
@@ -127,7 +127,7 @@ function readMode(fields: Fields, into: Reading): boolean {
 }
 
 /** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
-function readLimits(value: Json | undefined, { into, isWhole }: Source): boolean {
+function readLimits(value: Json | undefined, { into, isWhole }: JsonContext): boolean {
   let found = false;
   for (const [store, limit] of Object.entries(fieldsOf(value))) {
     const fields = fieldsOf(limit);

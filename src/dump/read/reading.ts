@@ -1,7 +1,7 @@
 import type { Sentence } from '../words/index.ts';
 import type { LogKind } from './log-kinds.ts';
-import type { Placement } from './placement.ts';
-import type { Warning } from './warnings.ts';
+import type { PlacementReading } from './placement.ts';
+import type { LogWarning } from './warnings.ts';
 
 /** The contents of pasted texts, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
 
@@ -49,7 +49,7 @@ export interface Server extends Store {
 }
 
 /** A row of `tiup cluster display`, of any role. */
-export interface Instance {
+export interface TiupInstance {
   readonly address: string;
   readonly role: string;
   readonly ports: readonly string[];
@@ -62,12 +62,12 @@ export interface Instance {
 }
 
 /** Whether a pasted list is complete. `likely` means that nothing suggests otherwise, but neither its command nor its end proves it. */
-export type Extent = 'all' | 'likely' | 'part';
+export type Completeness = 'all' | 'likely' | 'part';
 
 export interface ServerList {
   readonly servers: readonly Server[];
   /** Whether the list has all stores. */
-  readonly extent: Extent;
+  readonly extent: Completeness;
   readonly hasAllMembers: boolean;
   /** True if the list comes from a file that describes a cluster, not from a running cluster. */
   readonly isPlanned: boolean;
@@ -141,7 +141,7 @@ export interface Operator {
 }
 
 /** The read or write traffic of one store, in bytes per second. */
-export interface Heat {
+export interface HotStoreStats {
   readonly of: 'read' | 'write' | 'flow';
   readonly store: number;
   readonly bytes: number;
@@ -163,7 +163,7 @@ export interface StreamActor {
   readonly spans: { readonly indent: number; readonly name: string; readonly ms: number }[];
 }
 
-export type Kind =
+export type ContentKind =
   | 'store'
   | 'region'
   | 'region-details'
@@ -186,16 +186,16 @@ export type Kind =
 export interface Reading {
   readonly name: string;
   /** The kinds of content that were recognised in the text. */
-  readonly kinds: Set<Kind>;
+  readonly kinds: Set<ContentKind>;
   /** The kinds for which the text is known to have the complete list. */
-  readonly whole: Set<Kind>;
+  readonly whole: Set<ContentKind>;
   /** The kinds for which the text probably has the complete list. */
-  readonly likelyWhole: Set<Kind>;
+  readonly likelyWhole: Set<ContentKind>;
   readonly problems: Sentence[];
   /** Sentences on what had to be assumed to read the text. */
   readonly assumed: Sentence[];
   readonly serverLists: ServerList[];
-  readonly instances: Instance[];
+  readonly instances: TiupInstance[];
   /** The names of the fields that had at least one unreadable cell. */
   readonly unreadFields: Set<string>;
   readonly details: RegionDetail[];
@@ -206,7 +206,7 @@ export interface Reading {
   /** The results of `region check` commands. */
   readonly checks: { readonly what: string; readonly found: number }[];
   readonly config: Map<string, string>;
-  readonly placement: Placement;
+  readonly placement: PlacementReading;
   readonly schedulers: string[];
   readonly paused: string[];
   readonly evicted: number[];
@@ -216,9 +216,9 @@ export interface Reading {
   readonly changefeeds: Changefeed[];
   /** Changefeeds whose checkpoint is 0. */
   readonly unstarted: Pick<Changefeed, 'id' | 'state' | 'error'>[];
-  readonly heat: Heat[];
+  readonly heat: HotStoreStats[];
   readonly logs: LogLine[];
-  readonly warnings: Map<string, Warning>;
+  readonly warnings: Map<string, LogWarning>;
   readonly actors: StreamActor[];
   gcSafePoint: string;
   /** The time of the newest log line, whether or not its kind is known. */
@@ -240,21 +240,21 @@ export function emptyReading(name: string): Reading {
 }
 
 /** Adds a problem to the reading, unless one of the same kind is there already. */
-export function complain(into: Reading, problem: Sentence): void {
+export function reportProblem(into: Reading, problem: Sentence): void {
   if (!into.problems.some(([id]) => id === problem[0])) into.problems.push(problem);
 }
 
 const quoted = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
 
 /** Reports an entry that is skipped because of one invalid field. Only the first entry with the same `expected` is reported. */
-export function misread(into: Reading, path: string, expected: string, got: unknown): null {
+export function reportBadEntry(into: Reading, path: string, expected: string, got: unknown): null {
   if (!into.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
     into.problems.push(['read.expected', into.name, path, expected, quoted(got)]);
   return null;
 }
 
 /** The format that a cell should have. `one-mark` and `all-digits` are reported for a number that is ambiguous or rounded. */
-export type Form =
+export type CellFormat =
   | 'id'
   | 'count'
   | 'number'
@@ -271,12 +271,18 @@ export type Form =
   | 'one-mark'
   | 'all-digits';
 
-export type Unit = 'line' | 'entry' | 'store' | 'Region';
+export type CellLocationKind = 'line' | 'entry' | 'store' | 'Region';
 /** Where a cell is, such as its line or its store's id. Null if the field's name identifies the cell. */
-export type Place = readonly [Unit, number] | null;
+export type CellLocation = readonly [CellLocationKind, number] | null;
 
 /** Reports a cell that cannot be parsed. Cells of one field that fail in the same way share one sentence, which lists their locations. */
-export function misreadCell(into: Reading, place: Place, field: string, form: Form, got: unknown): void {
+export function reportBadCell(
+  into: Reading,
+  place: CellLocation,
+  field: string,
+  form: CellFormat,
+  got: unknown,
+): void {
   const [unit = 'entry', at] = place ?? [];
   const said = into.problems.find(
     (each) => each[0] === 'read.cell' && each[2] === unit && each[4] === field && each[5] === form,

@@ -1,23 +1,23 @@
 import { readKey } from '../keys.ts';
-import { bestOfEach, groupBy, highest, knowing, sum, unique } from '../lists.ts';
+import { maxByPerKey, groupBy, maxBy, withKnownFields, sum, unique } from '../lists.ts';
 import { SECOND } from '../time.ts';
-import { formsOf, readCells } from './cells.ts';
-import type { Forms } from './cells.ts';
+import { cellFormatsOf, readCells } from './cells.ts';
+import type { CellFormats } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields } from './json.ts';
-import { complain, misread, misreadCell } from './reading.ts';
-import type { Extent, Place, Reading, Region, RegionDetail, Store } from './reading.ts';
-import { PEERS_MAX, someVoter } from './regions.ts';
+import { reportProblem, reportBadEntry, reportBadCell } from './reading.ts';
+import type { Completeness, CellLocation, Reading, Region, RegionDetail, Store } from './reading.ts';
+import { PEERS_MAX, fallbackLeader } from './regions.ts';
 import { serverOf } from './servers.ts';
-import { elementOf, readStore, readStores, STORE_FORMS } from './stores.ts';
+import { storeJsonOfRow, readStore, readStores, STORE_CELL_FORMATS } from './stores.ts';
 
 /** Reads flat records with any selection of fields: the rows of TiDB's tables, and what jq or grep leave of PD's output. */
 
 export type RecordKind = 'stores' | 'addresses' | 'peers' | 'regions' | 'details' | 'servers' | 'settings';
 
 /** What is known about a list of records from its command and from how it ends. */
-export interface Origin {
-  readonly extent: Extent;
+export interface RecordsContext {
+  readonly extent: Completeness;
   /** The SQL statement above the records; '' if none was pasted. */
   readonly query: string;
   /** For a table, maps a row's index to its line number. */
@@ -30,22 +30,25 @@ const OF_DISKS = ['capacity', 'available', 'label', 'labels', 'leader_size', 're
 const OF_REGIONS = ['start_key', 'approximate_size', 'approximate_keys', 'written_bytes', 'leader_store_id'];
 const STORE_LISTS = ['peer_stores', 'stores', 'store_ids', 'peers', 'voters'];
 
-const OF_STORE_ROWS: Forms = new Map([...formsOf({ id: 'store_id id', state: 'status' }), ...STORE_FORMS]);
-const OF_REGION_ROWS = formsOf({
+const OF_STORE_ROWS: CellFormats = new Map([
+  ...cellFormatsOf({ id: 'store_id id', state: 'status' }),
+  ...STORE_CELL_FORMATS,
+]);
+const OF_REGION_ROWS = cellFormatsOf({
   id: 'region_id id',
   count:
     'approximate_size size approximate_keys written_bytes read_bytes epoch_version epoch_conf_ver leader_store_id leader_store',
   key: 'start_key end_key',
 });
-const FORMS: Partial<Record<RecordKind, Forms>> = {
+const FORMS: Partial<Record<RecordKind, CellFormats>> = {
   stores: OF_STORE_ROWS,
   addresses: OF_STORE_ROWS,
   regions: OF_REGION_ROWS,
   details: OF_REGION_ROWS,
   peers: new Map([
-    ...STORE_FORMS,
+    ...STORE_CELL_FORMATS,
     ...OF_REGION_ROWS,
-    ...formsOf({
+    ...cellFormatsOf({
       id: 'store_id',
       flag: 'is_leader is_learner',
       'peer-state': 'status',
@@ -55,7 +58,7 @@ const FORMS: Partial<Record<RecordKind, Forms>> = {
 };
 
 /** Returns the kind of a record from its field names, which must be in lower case. Null if the kind is unknown. */
-export function kindOf(row: Fields): RecordKind | null {
+export function recordKindOf(row: Fields): RecordKind | null {
   const has = (...names: string[]): boolean => names.some((name) => name in row);
   const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
@@ -90,10 +93,10 @@ const storesIn = (row: Fields): number[] =>
 export function readRecords(
   kind: RecordKind,
   rows: readonly Fields[],
-  origin: Origin,
+  origin: RecordsContext,
   into: Reading,
 ): boolean {
-  const placeOf = (row: Fields, i: number): Place => {
+  const placeOf = (row: Fields, i: number): CellLocation => {
     if (origin.lineOf !== undefined) return ['line', origin.lineOf(i)];
     const id = kind === 'stores' ? (row['store_id'] ?? row['id']) : (row['region_id'] ?? row['id']);
     return /^\d+$/.test(textOf(id)) ? [kind === 'stores' ? 'store' : 'Region', Number(id)] : ['entry', i + 1];
@@ -129,8 +132,8 @@ export function readRecords(
  * leaders.
  */
 function looksWhole(stores: readonly Store[]): boolean {
-  const counted = knowing(stores, 'leaders', 'replicas');
-  const most = highest(counted, ({ replicas }) => replicas)?.replicas ?? 0;
+  const counted = withKnownFields(stores, 'leaders', 'replicas');
+  const most = maxBy(counted, ({ replicas }) => replicas)?.replicas ?? 0;
   return (
     stores.length >= 3 &&
     stores.some(({ state }) => state === 'Up') &&
@@ -142,16 +145,16 @@ function looksWhole(stores: readonly Store[]): boolean {
 const hasUnreadId = (row: Fields): boolean =>
   ['region_id', 'store_id', 'id'].some((name) => name in row && row[name] === undefined);
 
-function readStoreRows(rows: readonly Fields[], extent: Extent, into: Reading): void {
-  const stores = readStores(rows.filter((row) => !hasUnreadId(row)).map(elementOf), into);
+function readStoreRows(rows: readonly Fields[], extent: Completeness, into: Reading): void {
+  const stores = readStores(rows.filter((row) => !hasUnreadId(row)).map(storeJsonOfRow), into);
   if (stores.length < rows.length || extent === 'part') return;
   if (extent === 'all') into.whole.add('store');
   else if (looksWhole(stores)) into.likelyWhole.add('store');
 }
 
-function readAddresses(rows: readonly Fields[], extent: Extent, into: Reading): void {
+function readAddresses(rows: readonly Fields[], extent: Completeness, into: Reading): void {
   const stores = rows.flatMap(
-    (row, i) => readStore(elementOf({ ...row, store_id: 0 }), `stores.${i}`, into) ?? [],
+    (row, i) => readStore(storeJsonOfRow({ ...row, store_id: 0 }), `stores.${i}`, into) ?? [],
   );
   const servers = stores.flatMap((store) => serverOf('tikv', store.address, store) ?? []);
   const isPart = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
@@ -214,7 +217,7 @@ function addDetails(details: readonly RegionDetail[], into: Reading): void {
   into.kinds.add('region-details');
 }
 
-function addRegions(regions: readonly Region[], extent: Extent, into: Reading): void {
+function addRegions(regions: readonly Region[], extent: Completeness, into: Reading): void {
   for (const region of regions) into.regions.push(region);
   into.kinds.add('region');
   if (extent !== 'part' && regions.length > 0)
@@ -239,11 +242,11 @@ function flatRegion(row: Fields, into: Reading): Region | null {
   if (hasUnreadId(row)) return null;
   const list = STORE_LISTS.find((name) => listOf(row[name]).some((each) => typeof each === 'number')) ?? '';
   if (!listOf(row[list]).every((each) => Number.isSafeInteger(each) && Number(each) > 0)) {
-    misreadCell(into, ['Region', detail.id], list, 'peers', row[list]);
+    reportBadCell(into, ['Region', detail.id], list, 'peers', row[list]);
     return null;
   }
   if (voters.length > PEERS_MAX)
-    return misread(into, `Region ${detail.id}`, `at most ${PEERS_MAX} stores`, voters.length);
+    return reportBadEntry(into, `Region ${detail.id}`, `at most ${PEERS_MAX} stores`, voters.length);
   const given = ['leader', 'leader_store', 'leader_store_id']
     .map((name) => row[name])
     .find((each) => each !== undefined);
@@ -252,7 +255,7 @@ function flatRegion(row: Fields, into: Reading): Region | null {
   const isLed = given !== undefined && (leader === 0 || voters.includes(leader));
   return {
     ...{ ...BARE, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
-    leader: isLed ? leader : someVoter(detail.id, voters),
+    leader: isLed ? leader : fallbackLeader(detail.id, voters),
     lacks: { leader: !isLed, roles: true, health: true },
   };
 }
@@ -265,20 +268,20 @@ const SPLITS_REGIONS =
  * Reads the rows of `TIKV_REGION_PEERS`, alone or joined with the tables of Regions and stores. A Region's rows repeat for each of its
  * tables and indexes.
  */
-function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Reading): void {
+function readPeers(rows: readonly Fields[], { extent, query }: RecordsContext, into: Reading): void {
   const [first = {}] = rows;
   const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
   if (odd !== undefined && !hasUnreadId(odd))
-    misread(into, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
+    reportBadEntry(into, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
   // Drop each Region with an unreadable replica: without that replica, its majority would be computed wrongly.
   const maimed = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
   const good = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
   if ('address' in first)
     readStores(
-      bestOfEach(good, storeOf, () => 0).map((row) => elementOf({ ...row, status: undefined })),
+      maxByPerKey(good, storeOf, () => 0).map((row) => storeJsonOfRow({ ...row, status: undefined })),
       into,
     );
-  const groups = [...groupBy(good, regionIdOf).values()].map((own) => bestOfEach(own, storeOf, () => 0));
+  const groups = [...groupBy(good, regionIdOf).values()].map((own) => maxByPerKey(own, storeOf, () => 0));
   const regions = groups.map(regionOfPeers);
   const mayEndEarly = extent !== 'all' || odd !== undefined;
   const runs = good.filter((row, i) => regionIdOf(row) !== regionIdOf(good[i - 1] ?? {})).length;
@@ -287,7 +290,7 @@ function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Rea
     (query === '' && groups.length > 0 && groups.every(({ length }) => length === 1)) ||
     (extent === 'part' && runs > groups.length && !/\bwhere\b/i.test(query));
   if (isSplit) {
-    complain(into, ['read.some-peers', into.name]);
+    reportProblem(into, ['read.some-peers', into.name]);
     return addDetails(
       regions.map(({ id, leader, down, pending, lacks }, i) => ({
         ...{ ...detailOf(groups[i]?.[0] ?? {}), id, down, pending },
@@ -298,7 +301,7 @@ function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Rea
   }
   // A list that is truncated, or has a LIMIT, may end in the middle of its last Region's rows.
   const isShort = mayEndEarly && endsShort(groups);
-  if (isShort) complain(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
+  if (isShort) reportProblem(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
   const sound = regions.filter(
     ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_MAX,
   );
@@ -328,7 +331,7 @@ function regionOfPeers(peers: readonly Fields[]): Region {
     ...{ ...BARE, ...detail, voters, lacks, down: inState('DOWN'), pending: inState('PENDING') },
     learners: having((peer) => peer['is_learner'] === true),
     leader: lacks.leader
-      ? someVoter(detail.id, voters)
+      ? fallbackLeader(detail.id, voters)
       : (having((peer) => peer['is_leader'] === true)[0] ?? 0),
     downMs: peers.reduce((most, peer) => Math.max(most, numberOf(peer['down_seconds']) ?? 0), 0) * SECOND,
   };

@@ -1,16 +1,16 @@
 import { readKey } from '../keys.ts';
 import { SECOND } from '../time.ts';
-import { formsOf, MASKED_KEY, readCells } from './cells.ts';
+import { cellFormatsOf, MASKED_KEY, readCells } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { misread, misreadCell } from './reading.ts';
+import { reportBadEntry, reportBadCell } from './reading.ts';
 import type { Reading, Region } from './reading.ts';
 
 /** The names of peer roles, indexed by the number in a peer's `role` field. */
 const ROLES = ['voter', 'learner', 'incomingvoter', 'demotingvoter'];
 /** The most replicas accepted for one Region, far more than any cluster has. It is limited because pairs of replicas are counted. */
 export const PEERS_MAX = 64;
-const FORMS = formsOf({
+const FORMS = cellFormatsOf({
   count: 'approximate_size approximate_keys written_bytes read_bytes version conf_ver down_seconds',
 });
 const COUNTS = [...FORMS.keys()];
@@ -38,17 +38,21 @@ const hasPlainCounts = (fields: Fields): boolean =>
 
 function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   const id = numberOf(fields['id'] ?? fields['region_id']);
-  if (id === null || !Number.isSafeInteger(id)) return misread(into, `${path}.id`, 'a number', fields['id']);
+  if (id === null || !Number.isSafeInteger(id))
+    return reportBadEntry(into, `${path}.id`, 'a number', fields['id']);
   const keys = keysOf(fields, path, into);
   if (keys === null) return null;
   const peers = listOf(fields['peers']).map(fieldsOf);
-  if (peers.length > PEERS_MAX) return misread(into, `${path}.peers`, `at most ${PEERS_MAX}`, peers.length);
+  if (peers.length > PEERS_MAX)
+    return reportBadEntry(into, `${path}.peers`, `at most ${PEERS_MAX}`, peers.length);
   const roles = peers.map(roleOf);
   const odd = peers.findIndex((peer, i) => storeOf(peer) === 0 || !ROLES.includes(roles[i] ?? ''));
-  if (odd >= 0) return misread(into, `${path}.peers.${odd}`, 'a store_id and a known role', peers[odd]);
+  if (odd >= 0)
+    return reportBadEntry(into, `${path}.peers.${odd}`, 'a store_id and a known role', peers[odd]);
   const having = (...wanted: string[]) => storesOf(peers.filter((_, i) => wanted.includes(roles[i] ?? '')));
   const voters = having('voter', 'incomingvoter');
-  if (voters.length === 0) return misread(into, `${path}.peers`, 'at least one voter', fields['peers']);
+  if (voters.length === 0)
+    return reportBadEntry(into, `${path}.peers`, 'at least one voter', fields['peers']);
   const down = listOf(fields['down_peers']).map(fieldsOf);
   const epoch = fieldsOf(fields['epoch'] ?? fields['region_epoch']);
   const parts = [fields, epoch, ...down];
@@ -85,7 +89,7 @@ function healthOf(
   const storesIn = (name: string, peerOf: (each: Json) => Json): readonly number[] => {
     const stores = storesOf(listOf(fields[name]).map(peerOf));
     if (Array.isArray(fields[name] ?? []) && !stores.includes(0)) return stores;
-    misreadCell(into, ['Region', id], name, 'peers', fields[name]);
+    reportBadCell(into, ['Region', id], name, 'peers', fields[name]);
     lacks.health = true;
     return stores.filter(Boolean);
   };
@@ -93,10 +97,10 @@ function healthOf(
   const pending = storesIn('pending_peers', (each) => each);
   const named = fieldsOf(fields['leader'])['store_id'];
   if (named !== undefined && numberOf(named) === null) {
-    misreadCell(into, ['Region', id], 'leader', 'id', named);
+    reportBadCell(into, ['Region', id], 'leader', 'id', named);
     lacks.leader = true;
   }
-  const leader = lacks.leader ? someVoter(id, voters) : storeOf(fields['leader']);
+  const leader = lacks.leader ? fallbackLeader(id, voters) : storeOf(fields['leader']);
   return lacks.leader || lacks.health ? { leader, down, pending, lacks } : { leader, down, pending };
 }
 
@@ -108,14 +112,15 @@ function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] 
     const text = textOf(fields[name]);
     const key = readKey(text);
     if (key === null && !MASKED_KEY.test(text))
-      return misread(into, `${path}.${name}`, 'hexadecimal digits', text);
+      return reportBadEntry(into, `${path}.${name}`, 'hexadecimal digits', text);
     keys.push(key);
   }
   return keys;
 }
 
 /** Picks a voter by the Region's id, to serve as the leader if the text names none. */
-export const someVoter = (id: number, voters: readonly number[]): number => voters[id % voters.length] ?? 0;
+export const fallbackLeader = (id: number, voters: readonly number[]): number =>
+  voters[id % voters.length] ?? 0;
 
 function roleOf(peer: Fields): string {
   const isLearner = textOf(peer['is_learner']);

@@ -1,8 +1,8 @@
 import { fieldsOf, listOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { complain, misreadCell } from './reading.ts';
-import type { Extent, Reading, Server, Store } from './reading.ts';
-import { elementOf, readStores } from './stores.ts';
+import { reportProblem, reportBadCell } from './reading.ts';
+import type { Completeness, Reading, Server, Store } from './reading.ts';
+import { storeJsonOfRow, readStores } from './stores.ts';
 import { ELLIPSIS } from './table.ts';
 
 /** Reads where servers run and whether they respond, from `tiup cluster display` and from pd-ctl's `member` and `health`. */
@@ -50,7 +50,7 @@ const AROUND =
 /** Matches a store's line in `display --labels`, which prints a line for a machine and then one for each of its stores. */
 const LABELLED = /^(\d+)\s+(\d+)\s+\w+\s+(\d+)\s+(\d+)\s+(\S+)\s+(\S+)\s+\{(.*)\}$/;
 
-export class DisplayReader {
+export class TiupDisplayReader {
   private rows: Row[] = [];
   private hasHeader = false;
   private hasGap = false;
@@ -100,7 +100,7 @@ export class DisplayReader {
     // Ignore this table's status: it is Up even for a store that is down, and stores that are leaving are not listed.
     const address = `${this.machine}:${port}`;
     readStores(
-      [elementOf({ id, address, leader_count, region_count, capacity, available, labels })],
+      [storeJsonOfRow({ id, address, leader_count, region_count, capacity, available, labels })],
       this.into,
     );
     return true;
@@ -118,7 +118,7 @@ export class DisplayReader {
       (/(?:grep|\s-R|--role)\b(.*)/.exec(command)?.[1] ?? role).includes(role);
     const isCut = total !== null && total > rows.length && hasHeader;
     if (isCut && !hasGap && !command.includes('|'))
-      complain(this.into, ['read.some-rows', this.into.name, rows.length, total]);
+      reportProblem(this.into, ['read.some-rows', this.into.name, rows.length, total]);
     const isAll = total === rows.length;
     const isLikely =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
@@ -130,7 +130,7 @@ export class DisplayReader {
   }
 }
 
-function extentOf(isAll: boolean, isLikely: boolean): Extent {
+function extentOf(isAll: boolean, isLikely: boolean): Completeness {
   if (isAll) return 'all';
   return isLikely ? 'likely' : 'part';
 }
@@ -186,17 +186,17 @@ export function readServers(value: Json | undefined, isWhole: boolean, into: Rea
     addRows(rows, { extent, hasAllMembers: isWhole }, () => isWhole, into);
     return true;
   }
-  const servers = listOf(members ?? value).flatMap((each) => memberOf(fieldsOf(each), into) ?? []);
+  const servers = listOf(members ?? value).flatMap((each) => pdMemberOf(fieldsOf(each), into) ?? []);
   if (servers.length === 0) return false;
   into.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
   into.kinds.add('servers');
   return true;
 }
 
-export function memberOf({ client_urls, clientURL, health }: Fields, into: Reading): Server | null {
+export function pdMemberOf({ client_urls, clientURL, health }: Fields, into: Reading): Server | null {
   const address = textOf(listOf(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
   if (address === '') return null;
   const isRead = /^(?:true|false)$/.test(textOf(health));
-  if (!isRead && health !== undefined) misreadCell(into, null, `${address}: health`, 'flag', health);
+  if (!isRead && health !== undefined) reportBadCell(into, null, `${address}: health`, 'flag', health);
   return serverOf('pd', address, isRead ? { state: textOf(health) === 'true' ? 'Up' : 'Down' } : {});
 }

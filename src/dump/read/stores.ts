@@ -1,9 +1,9 @@
-import { highest } from '../lists.ts';
-import { durationMs, momentMs, plausible } from '../time.ts';
-import { formsOf, readCells } from './cells.ts';
+import { maxBy } from '../lists.ts';
+import { durationMs, parseTimeMs, plausibleTimeOrNull } from '../time.ts';
+import { cellFormatsOf, readCells } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
-import { misread, STORE_STATES } from './reading.ts';
+import { reportBadEntry, STORE_STATES } from './reading.ts';
 import type { Reading, Store } from './reading.ts';
 
 /** Column names that are read as store labels, because people select labels into such columns. */
@@ -11,7 +11,7 @@ const LABEL_COLUMNS = ['zone', 'az', 'dc', 'rack', 'host', 'engine'];
 /** Without labels, a TiFlash store is recognised by its default port. */
 const TIFLASH_ADDRESS = /:3930$/;
 
-export const STORE_FORMS = formsOf({
+export const STORE_CELL_FORMATS = cellFormatsOf({
   state: 'store_state_name state_name store_state state',
   labels: 'label labels',
   size: 'capacity available used_size',
@@ -26,10 +26,10 @@ export function readStores(elements: readonly Json[], into: Reading): readonly S
   const read = elements.map(fieldsOf).flatMap((element, i) => {
     const store = readStore(element, `stores.${i}.store`, into);
     // SQL prints times without a time zone. Compared with each other, they still show which store is silent.
-    const local = momentMs(`${textOf(fieldsOf(element['status'])['last_heartbeat_ts'])}Z`);
+    const local = parseTimeMs(`${textOf(fieldsOf(element['status'])['last_heartbeat_ts'])}Z`);
     return store === null ? [] : [{ store, ms: store.heartbeatMs ?? local }];
   });
-  const newest = highest(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
+  const newest = maxBy(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
   for (const { store, ms } of read) {
     // After a restart, an older PD prints no heartbeat for a store that has sent none since (pd#712). Only Offline needs this: the other
     // states show the silence themselves.
@@ -41,7 +41,7 @@ export function readStores(elements: readonly Json[], into: Reading): readonly S
 }
 
 /** Converts a row of `TIKV_STORE_STATUS`, or what jq or grep left of a store, to the shape of an element of pd-ctl's `store`. */
-export function elementOf(row: Fields): Fields {
+export function storeJsonOfRow(row: Fields): Fields {
   const given = 'labels' in row ? row['labels'] : row['label'];
   const columns = LABEL_COLUMNS.flatMap((key) =>
     textOf(row[key]) === '' ? [] : [{ key, value: textOf(row[key]) }],
@@ -81,8 +81,9 @@ export function readStore(element: Fields, path: string, into: Reading): Store |
   const store = { ...fieldsOf(element['store']) };
   const status = { ...fieldsOf(element['status']) };
   const id = numberOf(store['id']);
-  if (id === null || !Number.isSafeInteger(id)) return misread(into, `${path}.id`, 'a number', store['id']);
-  readCells([store, status], STORE_FORMS, () => ['store', id], into);
+  if (id === null || !Number.isSafeInteger(id))
+    return reportBadEntry(into, `${path}.id`, 'a number', store['id']);
+  readCells([store, status], STORE_CELL_FORMATS, () => ['store', id], into);
   const state = stateOf(store);
   const [address, version] = [textOf(store['address']), textOf(store['version'])];
   // Up to v3, PD omits every metric that is 0. If the weights are present, the status is complete, so a missing metric is 0.
@@ -105,8 +106,8 @@ export function readStore(element: Fields, path: string, into: Reading): Store |
     ...{ id, state: state ?? 'Up', address, version, labels, silentMs: 0 },
     lacks: { state: state === undefined, labels: !hasLabels },
     heartbeatMs:
-      momentMs(textOf(status['last_heartbeat_ts'])) ??
-      plausible(Number(textOf(store['last_heartbeat']).slice(0, -6))),
+      parseTimeMs(textOf(status['last_heartbeat_ts'])) ??
+      plausibleTimeOrNull(Number(textOf(store['last_heartbeat']).slice(0, -6))),
     uptimeMs: durationMs(textOf(status['uptime'])),
     ...diskOf(status),
     leaders: figure('leader_count'),

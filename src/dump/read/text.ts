@@ -1,25 +1,31 @@
 import { durationMs } from '../time.ts';
-import { readAnswer } from './answers.ts';
+import { readJsonOutput } from './answers.ts';
 import { checkSettings } from './config.ts';
-import { extentOfFilter, extentOfQuery } from './extent.ts';
-import { grepped, MEMBER, OPENER } from './grep.ts';
+import { completenessOfFilter, completenessOfQuery } from './extent.ts';
+import { parseGrepOutput, JSON_MEMBER_LINE, JSON_OPENING_LINE } from './grep.ts';
 import { fieldsOf, JsonReader, listOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
 import { readKubernetes } from './kubernetes.ts';
-import { readYaml, YAML_BEGINS, yamlEnd } from './layout.ts';
+import { readYaml, YAML_FIRST_LINE, yamlEnd } from './layout.ts';
 import { readLogLine, unwrapLogLines } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPolicyLine } from './placement.ts';
-import { complain, emptyReading } from './reading.ts';
+import { reportProblem, emptyReading } from './reading.ts';
 import type { Reading } from './reading.ts';
-import { kindOf, readRecords } from './records.ts';
+import { recordKindOf, readRecords } from './records.ts';
 import type { RecordKind } from './records.ts';
 import { readRegion } from './regions.ts';
-import { DisplayReader, readServers } from './servers.ts';
+import { TiupDisplayReader, readServers } from './servers.ts';
 import { columnName, ELLIPSIS, TableReader } from './table.ts';
 import type { Table } from './table.ts';
-import { isFiller, isTyped, packingOf, unreadJson, unreadLine } from './unread.ts';
-import type { Unread } from './unread.ts';
+import {
+  isFiller,
+  isCommandLine,
+  binaryFormatOf,
+  unsupportedKindOfJson,
+  unsupportedKindOfLine,
+} from './unread.ts';
+import type { UnsupportedText } from './unread.ts';
 
 /** The largest text that is read: enough for a quarter of a million Regions, as pd-ctl indents them. */
 export const TEXT_BYTES_MAX = 256 * 1_048_576;
@@ -42,7 +48,7 @@ const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|grou
  */
 export function readText(name: string, pasted: string): Reading {
   const into = emptyReading(name);
-  const packing = packingOf(pasted);
+  const packing = binaryFormatOf(pasted);
   if (packing !== undefined) return { ...into, problems: [['read.packed', name, packing]] };
   let text = pasted
     .replaceAll(INVISIBLE, '')
@@ -53,7 +59,7 @@ export function readText(name: string, pasted: string): Reading {
   if (text.includes('&quot;:')) text = text.replaceAll('&quot;', '"');
   new Scanner(unwrapLogLines(text), into).scan();
   for (const config of [into.config, into.plannedConfig]) checkSettings(config, into);
-  if (into.kinds.size === 0 && into.problems.length === 0) complain(into, ['read.nothing', name]);
+  if (into.kinds.size === 0 && into.problems.length === 0) reportProblem(into, ['read.nothing', name]);
   return into;
 }
 
@@ -61,7 +67,7 @@ class Scanner {
   private readonly text: string;
   private readonly into: Reading;
   private readonly tables = new TableReader((table) => this.table(table));
-  private readonly display: DisplayReader;
+  private readonly display: TiupDisplayReader;
   private command = '';
   private query = '';
   /** The current sequence of objects that jq has printed one after another; null outside such a sequence. */
@@ -69,7 +75,7 @@ class Scanner {
   private inTree = false;
   private isCut = false;
   /** The offset at which each unsupported kind of text first appears. */
-  private readonly unread = new Map<Unread, number>();
+  private readonly unread = new Map<UnsupportedText, number>();
   private readonly skipped = { count: 0, at: 0, words: '' };
   /** True inside an unsupported text that has been reported already, so that its further lines are skipped silently. */
   private inUnread = false;
@@ -79,7 +85,7 @@ class Scanner {
   constructor(text: string, into: Reading) {
     this.text = text;
     this.into = into;
-    this.display = new DisplayReader(into, (at) => this.cutAt(at));
+    this.display = new TiupDisplayReader(into, (at) => this.cutAt(at));
   }
 
   scan(): void {
@@ -94,7 +100,13 @@ class Scanner {
     this.endLists();
     for (const [kind, at] of this.unread) into.problems.push([`unread.${kind}`, into.name, this.lineAt(at)]);
     if (skipped.count > 0 && into.kinds.size > 0)
-      complain(into, ['read.skipped', into.name, this.lineAt(skipped.at), skipped.words, skipped.count - 1]);
+      reportProblem(into, [
+        'read.skipped',
+        into.name,
+        this.lineAt(skipped.at),
+        skipped.words,
+        skipped.count - 1,
+      ]);
   }
 
   /** Reads the line or block at `at`. Returns the offset at which to continue, or null to continue with the next line. */
@@ -116,23 +128,23 @@ class Scanner {
     if (readPolicyLine(words, this.into) || this.queryLine(words)) return null;
     if (this.tables.take(line.replace(/\r$/, ''), at) || this.display.take(words, this.command, at))
       return null;
-    if (YAML_BEGINS.test(line.trimEnd())) return this.yaml(at);
+    if (YAML_FIRST_LINE.test(line.trimEnd())) return this.yaml(at);
     this.line(words, at);
     return null;
   }
 
   private line(words: string, at: number): void {
     const { into, skipped } = this;
-    const unread = unreadLine(words);
+    const unread = unsupportedKindOfLine(words);
     if (words.includes('(kind:')) readOperator(words, into);
     else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \(|jq: error)/.test(words))
-      complain(into, [
+      reportProblem(into, [
         /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
         into.name,
       ]);
     else if (unread !== undefined) this.refuse(unread, at);
     else {
-      const isCommand = isTyped(words);
+      const isCommand = isCommandLine(words);
       into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
       // tiup echoes the command without the pipe after it, so its echo must not replace the command.
       const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
@@ -165,15 +177,15 @@ class Scanner {
   private table({ at, columns, rows, starts, hasSemicolons, isClosed, gap, uneven }: Table): void {
     const { into, query } = this;
     this.query = '';
-    const kind = kindOf(rows[0] ?? {});
-    const hasKnownHeader = kindOf(Object.fromEntries(columns.map((name) => [name, null]))) !== null;
-    const extent = gap >= 0 ? 'part' : extentOfQuery(query, isClosed, rows.length);
+    const kind = recordKindOf(rows[0] ?? {});
+    const hasKnownHeader = recordKindOf(Object.fromEntries(columns.map((name) => [name, null]))) !== null;
+    const extent = gap >= 0 ? 'part' : completenessOfQuery(query, isClosed, rows.length);
     const lineOf = starts.length === 0 ? undefined : (i: number) => this.lineAt(starts[i] ?? at);
     if (kind !== null && readRecords(kind, rows, { extent, query, lineOf, hasSemicolons }, into)) {
       if (gap >= 0) this.cutAt(gap, uneven);
     } else if (hasKnownHeader && rows.length === 0) {
       if (gap >= 0) this.cutAt(gap, uneven);
-      else complain(into, ['read.no-rows', into.name, this.lineAt(at)]);
+      else reportProblem(into, ['read.no-rows', into.name, this.lineAt(at)]);
     } else if (!into.kinds.has('policies')) {
       this.refuse('table', at);
       this.inUnread = false;
@@ -184,27 +196,32 @@ class Scanner {
     const end = yamlEnd(this.text, at);
     const { isRead, mistake, alias } = readYaml(this.text.slice(at, end), this.into);
     if (alias !== undefined)
-      complain(this.into, [`read.${alias.fault}`, this.into.name, this.lineAt(at + alias.at), alias.name]);
+      reportProblem(this.into, [
+        `read.${alias.fault}`,
+        this.into.name,
+        this.lineAt(at + alias.at),
+        alias.name,
+      ]);
     else if (mistake !== null) this.cutAt(at + mistake);
     else if (!isRead && !this.inUnread) this.refuse('yaml', at);
     return Math.max(at + 1, end);
   }
 
   private grep(words: string, at: number): number | null {
-    const isMember = MEMBER.test(words);
-    if (!isMember && !OPENER.test(words)) return null;
+    const isMember = JSON_MEMBER_LINE.test(words);
+    if (!isMember && !JSON_OPENING_LINE.test(words)) return null;
     // Text that begins with an opening bracket may be valid JSON even below a grep command, if grep has kept the context lines.
-    const found = grepped(this.text, at, isMember && this.command.includes('grep'));
+    const found = parseGrepOutput(this.text, at, isMember && this.command.includes('grep'));
     if (found === null) return null;
-    const kind = kindOf(found.rows.find((row) => kindOf(row) !== null) ?? {});
+    const kind = recordKindOf(found.rows.find((row) => recordKindOf(row) !== null) ?? {});
     if (kind === 'stores' || kind === 'addresses') {
       const isPicked = this.text.slice(at, found.end).includes('\n--') || this.command === '';
       const isDamaged = /^\s*"/.test(this.text.slice(found.end, found.end + LINE_MAX));
-      const extent = isPicked || isDamaged ? 'part' : extentOfFilter(this.command);
+      const extent = isPicked || isDamaged ? 'part' : completenessOfFilter(this.command);
       readRecords(
         kind,
         found.rows.filter(
-          (row) => (kind === 'stores' ? 'id' in row : 'address' in row) || kindOf(row) === kind,
+          (row) => (kind === 'stores' ? 'id' in row : 'address' in row) || recordKindOf(row) === kind,
         ),
         { extent, query: '' },
         this.into,
@@ -213,7 +230,7 @@ class Scanner {
       const members = Object.fromEntries(found.rows.flatMap((row) => Object.entries(row)));
       const isWhole = (value: Json | undefined): boolean => value !== undefined && value !== members;
       const source = { into: this.into, command: this.command, regions: 0, isWhole };
-      if (!this.recognises(() => readAnswer(members, source))) this.refuse('excerpt', at);
+      if (!this.recognises(() => readJsonOutput(members, source))) this.refuse('excerpt', at);
     }
     this.command = '';
     return found.end;
@@ -239,12 +256,12 @@ class Scanner {
       readServers(value, isWhole(value), into) ||
       readKubernetes([fieldsOf(value)], isWhole(value), into) ||
       this.recognises(() =>
-        readAnswer(value, { into, command, regions: into.regions.length - before, isWhole }),
+        readJsonOutput(value, { into, command, regions: into.regions.length - before, isWhole }),
       );
     const isEmpty = Array.isArray(value) && value.length === 0;
     if (!isRead && !isEmpty && reader.gap < 0) {
       if (isElement || this.isCut) this.cutAt(at);
-      else this.refuse(unreadJson(value, command), at);
+      else this.refuse(unsupportedKindOfJson(value, command), at);
     }
     this.command = '';
     return reader.at;
@@ -276,7 +293,7 @@ class Scanner {
     const kind =
       'level' in first || 'region_epoch' in first || typeof listOf(first['peers'])[0] === 'object'
         ? null
-        : kindOf(first);
+        : recordKindOf(first);
     if (kind === null) return false;
     if (this.run?.kind !== kind) {
       this.endLists();
@@ -305,8 +322,8 @@ class Scanner {
     this.display.end(this.command);
     this.run = null;
     if (run === null) return;
-    const byQuery = extentOfQuery(query, false, run.rows.length);
-    const extent = run.hasGap || byQuery === 'part' ? 'part' : extentOfFilter(run.command);
+    const byQuery = completenessOfQuery(query, false, run.rows.length);
+    const extent = run.hasGap || byQuery === 'part' ? 'part' : completenessOfFilter(run.command);
     readRecords(run.kind, run.rows, { extent, query }, this.into);
   }
 
@@ -328,7 +345,7 @@ class Scanner {
     return true;
   }
 
-  private refuse(kind: Unread, at: number): void {
+  private refuse(kind: UnsupportedText, at: number): void {
     if (!this.unread.has(kind) && !(kind === 'toml' && this.unread.has('inventory')))
       this.unread.set(kind, at);
     this.inUnread = kind !== 'json' && kind !== 'captures' && kind !== 'sql-error';
@@ -337,8 +354,8 @@ class Scanner {
   private cutAt(at: number, uneven?: Table['uneven']): void {
     const { into } = this;
     if (uneven !== undefined)
-      complain(into, ['read.uneven', into.name, this.lineAt(at), uneven.cells, uneven.columns]);
-    else if (!this.isCut) complain(into, ['read.cut', into.name, this.lineAt(at)]);
+      reportProblem(into, ['read.uneven', into.name, this.lineAt(at), uneven.cells, uneven.columns]);
+    else if (!this.isCut) reportProblem(into, ['read.cut', into.name, this.lineAt(at)]);
     this.isCut = true;
   }
 

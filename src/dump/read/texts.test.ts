@@ -6,7 +6,7 @@ import { regionText, rowKey, storeText } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { planOf } from '../plan/index.ts';
-import { answerTo, importedFrom, slowTableLine } from '../testing.ts';
+import { findingsText, importedFrom, slowTableLine } from '../testing.ts';
 
 /** Tests one cluster in every format in which operators may paste it. Region 12 has two voters in the zone `quay`. */
 const ZONES = ['quay', 'quay', 'moor', 'glen'];
@@ -140,8 +140,8 @@ const JQ_REGIONS = `» region --jq=".regions[] | {id: .id, peer_stores: [.peers[
 describe('tables of SQL', () => {
   test.each(Object.entries(FORMS))('give the losses, with %s', (_, form) => {
     const texts = [form(STORE_ROWS), form(PEER_ROWS)];
-    expect(answerTo(...texts)).toContain(`${QUAY} and 1 leader moves.`);
-    expect(answerTo(texts.join(''))).toBe(answerTo(...texts));
+    expect(findingsText(...texts)).toContain(`${QUAY} and 1 leader moves.`);
+    expect(findingsText(texts.join(''))).toBe(findingsText(...texts));
     expect(importedFrom(...texts).readings.flatMap(({ problems }) => problems)).toEqual([]);
   });
 
@@ -157,11 +157,11 @@ describe('tables of SQL', () => {
     const imported = importedFrom(barred(STATUS_ROWS), STORES, PEERS);
     expect(shape(imported)).toEqual(shape(importedFrom(regionText(SKETCH))));
     expect(imported.regions[2]).toMatchObject({ mib: 72, table: 'ledger.payroll' });
-    expect(answerTo(barred(STATUS_ROWS))).toContain('The largest is Region 13, with 73 MiB');
+    expect(findingsText(barred(STATUS_ROWS))).toContain('The largest is Region 13, with 73 MiB');
   });
 
   test('claim nothing of a column that was not selected', () => {
-    const answer = answerTo(barred(only(STORE_ROWS, 0, 3)), barred(only(PEER_ROWS, 0, 1)));
+    const answer = findingsText(barred(only(STORE_ROWS, 0, 3)), barred(only(PEER_ROWS, 0, 1)));
     expect(answer).toContain(`${QUAY}.`);
     expect(answer).not.toMatch(/Every store is Up|has a leader|no leader|leaders? moves?/);
   });
@@ -172,7 +172,7 @@ describe('tables of SQL', () => {
       [1, 'Up', '2025-03-04 18:00:00'],
       [2, 'Down', '2025-03-04 17:00:00'],
     ];
-    expect(answerTo(barred(rows))).toMatch(/^(?!.*as of).*The silence has lasted 1 h/);
+    expect(findingsText(barred(rows))).toMatch(/^(?!.*as of).*The silence has lasted 1 h/);
   });
 
   test.each([
@@ -183,13 +183,15 @@ describe('tables of SQL', () => {
     ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
   ])('are a part of the Regions with %s', (_, peers) => {
     expect(importedFrom(STORES, peers).whole.has('region')).toBe(false);
-    expect(answerTo(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
+    expect(findingsText(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
   });
 });
 
 describe('tiup cluster display', () => {
   test('tells a store that cannot leave, by its address', () => {
-    const answer = answerTo(display([[1, 'Up|L']], ['Up', 'Tombstone', 'Up', 'Pending Offline'], '3d4h  '));
+    const answer = findingsText(
+      display([[1, 'Up|L']], ['Up', 'Tombstone', 'Up', 'Pending Offline'], '3d4h  '),
+    );
     expect(answer).toContain('It needs 3 other stores Up, and has 2. Store 4 is tikv-4.db.example:20160.');
     expect(answer).toContain('If tikv-1.db.example dies, PD loses its majority');
   });
@@ -197,7 +199,7 @@ describe('tiup cluster display', () => {
   test('is joined with pd-ctl by address, and tells the zone that takes PD with it', () => {
     const safe = regionText({ regions: SKETCH.regions.map((region) => ({ ...region, voters: [1, 3, 4] })) });
     const texts = [TWO_IN_QUAY, storeText(SKETCH), safe];
-    expect(answerTo(...texts)).toMatch(
+    expect(findingsText(...texts)).toMatch(
       /^4 stores.*If quay dies, PD loses its majority: 2 of its 3.*no Region stops[^.]*\. But PD stops/,
     );
     const { cluster } = must(
@@ -211,7 +213,7 @@ describe('tiup cluster display', () => {
   });
 
   test('does not take stores for dead when PD cannot be asked', () => {
-    const answer = answerTo(
+    const answer = findingsText(
       display(
         [
           [1, 'Down'],
@@ -232,9 +234,9 @@ describe('tiup cluster display', () => {
 
 describe('jq and grep', () => {
   test('the stores of each Region give the losses, unless a filter has picked some', () => {
-    expect(answerTo(storeText(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
+    expect(findingsText(storeText(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
     const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
-    expect(answerTo(storeText(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
+    expect(findingsText(storeText(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
   });
 
   test('two excerpts of the stores add up', () => {
@@ -265,7 +267,7 @@ describe('jq and grep', () => {
 
 describe('a layout', () => {
   test('gets invented Regions that obey its labels', () => {
-    const answer = answerTo(TOPOLOGY);
+    const answer = findingsText(TOPOLOGY);
     expect(answer).toMatch(
       /60 invented Regions.*If quay dies, no Region stops.*PD keeps its majority if any one zone/,
     );
@@ -274,19 +276,19 @@ describe('a layout', () => {
   });
 
   test('without location-labels does not survive the zone with two stores', () => {
-    expect(answerTo(topology('replication: { max-replicas: 3 }'))).toMatch(
+    expect(findingsText(topology('replication: { max-replicas: 3 }'))).toMatch(
       /PD will ignore the label zone.*If quay dies, \d+ Regions stop/,
     );
   });
 
   test('of TiDB Operator tells where PD is lost', () => {
-    expect(answerTo(OPERATOR)).toMatch(
+    expect(findingsText(OPERATOR)).toMatch(
       /^6 stores 3 zones.*If quay dies, PD loses its majority.*If glen dies, no Region stops/,
     );
   });
 
   test('that is damaged gives what stands before, and invents nothing', () => {
-    expect(answerTo(`${TOPOLOGY}   - host: [`)).toMatch(
+    expect(findingsText(`${TOPOLOGY}   - host: [`)).toMatch(
       /^4 stores \(maybe not all\)(?!.*invented).*cut or damaged in line 24/,
     );
   });
@@ -302,24 +304,24 @@ describe('answers that need no labels', () => {
 
   test('two of three stores stop everything', () => {
     const regions = SKETCH.regions.map((region) => ({ ...region, voters: [1, 2, 3] }));
-    expect(answerTo(storeText({ stores: bare.stores.slice(0, 3), regions }))).toContain(
+    expect(findingsText(storeText({ stores: bare.stores.slice(0, 3), regions }))).toContain(
       'If two stores die, 4 of about 4 Regions stop',
     );
   });
 
   test('stores on one machine die together', () => {
     const stores = storeText(bare).replace(`${hostOf(2)}:20160`, `${hostOf(1)}:20161`);
-    const answer = answerTo(stores, regionText(bare));
+    const answer = findingsText(stores, regionText(bare));
     expect(answer).toContain(
       'The machine tikv-1.db.example has stores 1, 2. If it dies, 1 Region stops. No label',
     );
     expect(answer).not.toContain('Any one store may die');
-    expect(answerTo(stores)).toContain('If it dies, some Regions stop');
+    expect(findingsText(stores)).toContain('If it dies, some Regions stop');
   });
 
   test('a single Region gets its voters, size and table', () => {
     const region = { id: 5, voters: [1, 2, 3], leader: 0, mib: 80, start: rowKey(777), end: rowKey(778) };
-    expect(answerTo(regionText({ regions: [region] }, 'region 5'))).toContain(
+    expect(findingsText(regionText({ regions: [region] }, 'region 5'))).toContain(
       'on stores 1, 2, 3. It holds about 80 MiB in 395,000 keys. It lies in the table with the id 777.',
     );
   });
@@ -327,7 +329,7 @@ describe('answers that need no labels', () => {
 
 test('no-break spaces are blanks', () => {
   const line = slowTableLine(600, 2);
-  expect(answerTo(line.replaceAll(' ', '\u00a0'))).toBe(answerTo(line));
+  expect(findingsText(line.replaceAll(' ', '\u00a0'))).toBe(findingsText(line));
 });
 
 test.each([
@@ -361,14 +363,14 @@ test.each([
   ['kind: Service\nspec:\n  type: ClusterIP\n', 'YAML', 'show-config'],
 ])('%j is refused by its kind, also beside a text that is read', (text, kind, command) => {
   const problemsOf = (whole: string) => importedFrom(whole).readings[0]?.problems;
-  expect(answerTo(text)).toMatch(new RegExp(`^text: line 1: ${kind}.*${command}`));
+  expect(findingsText(text)).toMatch(new RegExp(`^text: line 1: ${kind}.*${command}`));
   expect(problemsOf(text)).toHaveLength(1);
-  expect(answerTo(STORES + text)).toContain(`line ${STORES.split('\n').length}: ${kind}`);
+  expect(findingsText(STORES + text)).toContain(`line ${STORES.split('\n').length}: ${kind}`);
 });
 
 test('a packed file and stray lines are named', () => {
-  expect(answerTo('\u001f\ufffd\b\0')).toContain('unpack it with gunzip');
-  expect(answerTo(`$ date\n\`\`\`\nwhat now: hunter2\n${STORES}and then\n`)).toContain(
+  expect(findingsText('\u001f\ufffd\b\0')).toContain('unpack it with gunzip');
+  expect(findingsText(`$ date\n\`\`\`\nwhat now: hunter2\n${STORES}and then\n`)).toContain(
     'line 3 (“what now”) is not understood, nor is 1 later line.',
   );
 });
@@ -400,7 +402,7 @@ test('damage anywhere in these texts gets words', () => {
       (text, where, length, put) => {
         const at = where % text.length;
         const damaged = text.slice(0, at) + put + text.slice(at + length);
-        expect(answerTo(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
+        expect(findingsText(damaged)).toMatch(/^(?!.*(NaN|undefined|Infinity)).+ /);
         expect(simulationOf(importedFrom(damaged))).toHaveProperty('scenario');
       },
     ),

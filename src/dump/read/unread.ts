@@ -2,7 +2,7 @@ import { fieldsOf, listOf } from './json.ts';
 import type { Json } from './json.ts';
 
 /** The kinds of pasted text that are recognised but not supported, so that the error can say what to paste instead. */
-export type Unread =
+export type UnsupportedText =
   | 'toml'
   | 'metrics'
   | 'sql-error'
@@ -16,7 +16,7 @@ export type Unread =
   | 'html'
   | 'scenario';
 
-const LINES: readonly (readonly [Unread, RegExp])[] = [
+const LINES: readonly (readonly [UnsupportedText, RegExp])[] = [
   ['sql-error', /^(?:ERROR \d{4}\b|Error Code: \d{4}|SQL Error \[\d{4}\])/],
   ['metrics', /^# (?:HELP|TYPE) \w+ |^[a-z]+_\w+(?:\{.*\})? [-+\d.e]+(?: \d+)?$/],
   ['inventory', /^\[\w+_servers\]$/],
@@ -28,10 +28,10 @@ const LINES: readonly (readonly [Unread, RegExp])[] = [
   ['html', /^<(?:!doctype|html)\b/i],
 ];
 
-export const unreadLine = (words: string): Unread | undefined =>
+export const unsupportedKindOfLine = (words: string): UnsupportedText | undefined =>
   LINES.find(([, form]) => form.test(words))?.[0];
 
-export function unreadJson(value: Json | undefined, command: string): Unread {
+export function unsupportedKindOfJson(value: Json | undefined, command: string): UnsupportedText {
   const fields = fieldsOf(value);
   // `cdc cli` writes `is-owner` and the API `is_owner`. Version 2 of the API puts its list into `items`.
   const first = fieldsOf(listOf(fields['items'] ?? value)[0] ?? value);
@@ -41,7 +41,7 @@ export function unreadJson(value: Json | undefined, command: string): Unread {
 }
 
 /** Detects a compressed or binary file from its first bytes, as they appear after decoding to text; undefined for plain text. */
-export function packingOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {
+export function binaryFormatOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {
   if (text.startsWith('\u001f\ufffd')) return 'gzip';
   if (text.startsWith('PK\u0003\u0004')) return 'zip';
   return /^\ufffd(?:PNG|\ufffd)|^%PDF/.test(text) || text.slice(0, 1_000).split('\0').length > 20
@@ -56,5 +56,5 @@ const TYPED =
 const FILLER =
   /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
 
-export const isTyped = (words: string): boolean => PROMPT.test(words) || TYPED.test(words);
+export const isCommandLine = (words: string): boolean => PROMPT.test(words) || TYPED.test(words);
 export const isFiller = (words: string): boolean => FILLER.test(words);

@@ -1,6 +1,6 @@
 /** Counts, by message, the warnings and errors in the logs that have no fact of their own. */
 
-export interface Warning {
+export interface LogWarning {
   readonly isError: boolean;
   /** The log message, with each number replaced by `N`. */
   readonly message: string;
@@ -33,7 +33,10 @@ const MESSAGES_MAX = 1_000;
 const CODE = /\[([A-Za-z]+:(?:[\w-]+:)?(?:Err\w+|\d{4}))\]|\b(Error \d{4})\b|\bcode = (\w+)/g;
 const REGION = /\b[Rr]egion[ _]?(?:[Ii][Dd])?[:= ] ?(\d{1,15})\b/g;
 
-export function countWarning({ level, message, said, atMs, fields }: Line, into: Map<string, Warning>): void {
+export function countWarning(
+  { level, message, said, atMs, fields }: Line,
+  into: Map<string, LogWarning>,
+): void {
   const isError = /^[EFCP]/i.test(level);
   if (message === '' || (!isError && !/^W/i.test(level))) return;
   const plain = plainMessage(message);
@@ -57,7 +60,7 @@ export function countWarning({ level, message, said, atMs, fields }: Line, into:
 }
 
 /** Adds to a warning the Regions, stores, changefeeds and error codes that one log line names. */
-function addSubjects(warning: Warning, said: string, fields: Line['fields']): void {
+function addSubjects(warning: LogWarning, said: string, fields: Line['fields']): void {
   const { regionid, changefeed, errcode, storeid = '' } = fields;
   for (const id of regionid === undefined ? [...said.matchAll(REGION)].map((found) => found[1]) : [regionid])
     if (Number(id) > 0) warning.regions.add(Number(id));

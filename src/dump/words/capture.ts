@@ -1,18 +1,18 @@
-import { utc } from '../time.ts';
-import { size, span } from './figures.ts';
+import { formatUtc } from '../time.ts';
+import { formatMib, formatSpan } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { n, regions } from './grammar.ts';
+import { plural, regionList } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? 'The changefeed' : `Changefeed \`${id}\``);
 
 /** English sentences on what holds back checkpoints, garbage collection and barriers. */
-export const captureWords = {
+export const captureSentences = {
   'lag.stage': (table: string, ms: number, stage: string, addsMs: number) =>
-    `Table ${table} is ${span(ms)} behind. The ${stage} adds ${span(addsMs)}.`,
+    `Table ${table} is ${formatSpan(ms)} behind. The ${stage} adds ${formatSpan(addsMs)}.`,
   'lag.before-sink': (table: string, ms: number, addsMs: number) =>
-    `Table ${table} is ${span(ms)} behind. It waits ${span(addsMs)} before the sink: in TiKV, the puller or the sorter.`,
+    `Table ${table} is ${formatSpan(ms)} behind. It waits ${formatSpan(addsMs)} before the sink: in TiKV, the puller or the sorter.`,
   'lag.stages': (source: number, puller: number, sorter: number, sink: number) =>
-    `Source ${span(source)}, puller ${span(puller)}, sorter ${span(sorter)}, sink ${span(sink)}.`,
+    `Source ${formatSpan(source)}, puller ${formatSpan(puller)}, sorter ${formatSpan(sorter)}, sink ${formatSpan(sink)}.`,
   'lag.source': 'Even its newest Region is late: look at TiKV and the network.',
   'lag.puller':
     'At least one of its Regions does not resolve while others do. Lines with `slow region` name it; before v7.5, look for `region not receiving`.',
@@ -21,79 +21,84 @@ export const captureWords = {
   'lag.sink':
     'Changes have arrived and are not written: the downstream is slow, an error is retried, or a DDL or syncpoint holds them.',
   'lag.of': (id: string) => `Changefeed: \`${id}\`.`,
-  'lag.unresolved': (region: number, ms: number) => `The resolved ts of Region ${region} is ${span(ms)} old.`,
+  'lag.unresolved': (region: number, ms: number) =>
+    `The resolved ts of Region ${region} is ${formatSpan(ms)} old.`,
   'lag.silent': (region: number, ms: number) =>
-    `Region ${region} has sent nothing for ${span(ms)}: its subscription is dead. A lock would not stop its events.`,
+    `Region ${region} has sent nothing for ${formatSpan(ms)}: its subscription is dead. A lock would not stop its events.`,
   'lag.table': (table: number) => `It holds table ${table} back.`,
   'lag.ddl': 'It holds the list of DDL jobs, so all tables wait.',
   'lag.events': 'Events arrive, so a lock or a stuck resolver in TiKV holds it.',
   'lag.no-lock': 'TiCDC found no lock to resolve. Look for `the max gap of` in TiKV’s log.',
   'lag.fell-back': (region: number, ms: number) =>
-    `The resolved ts of Region ${region} went back by ${span(ms)}. TiCDC ignores it; if that goes on, suspect a bug and upgrade.`,
+    `The resolved ts of Region ${region} went back by ${formatSpan(ms)}. TiCDC ignores it; if that goes on, suspect a bug and upgrade.`,
   'lag.gap': (region: number, ms: number, leads: boolean) =>
-    `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${span(ms)}.`,
+    `Of the Regions that this store ${leads ? 'leads' : 'follows'}, Region ${region} is furthest behind: ${formatSpan(ms)}.`,
   'lag.lock': (key: string) => `The last attempt stopped at a lock on \`${key}\`.`,
   'lag.memory-lock': (key: string) =>
     `The last attempt stopped at a memory lock on \`${key}\`, which holds back every Region that this store leads.`,
   'lag.oldest-lock': (key: string) => `The Region’s oldest lock is on \`${key}\`.`,
   'lag.oldest-memory-lock': (key: string) => `The store’s oldest memory lock is on \`${key}\`.`,
-  'lag.lock-ts': (ts: string, ms: number) => `Its transaction has start ts \`${ts}\` (${utc(ms)}).`,
-  'lag.lock-count': (count: number) => `It holds ${n(count, 'lock')} in this Region.`,
+  'lag.lock-ts': (ts: string, ms: number) => `Its transaction has start ts \`${ts}\` (${formatUtc(ms)}).`,
+  'lag.lock-count': (count: number) => `It holds ${plural(count, 'lock')} in this Region.`,
   'lag.lock-gone': 'The lock is gone now, so the Region will catch up.',
   'feed.none': 'There is no changefeed.',
   'feed.state': (id: string, state: string, ms: number) =>
-    `${changefeed(id)} is in the state \`${state}\`, with its checkpoint at ${utc(ms)}.`,
+    `${changefeed(id)} is in the state \`${state}\`, with its checkpoint at ${formatUtc(ms)}.`,
   'feed.no-checkpoint': (id: string, state: string) =>
     `${changefeed(id)} is in the state \`${state}\`, and has no checkpoint yet.`,
-  'feed.lag': (ms: number) => `That is ${span(ms)} before the newest time in the texts.`,
-  'feed.sink': (ms: number) => `The sink adds ${span(ms)}.`,
+  'feed.lag': (ms: number) => `That is ${formatSpan(ms)} before the newest time in the texts.`,
+  'feed.sink': (ms: number) => `The sink adds ${formatSpan(ms)}.`,
   'feed.normal': '`normal` means that no error has stopped it, not that it keeps up.',
   'feed.error': (code: string) => `Its last error is \`${code}\`.`,
   'feed.hidden-error': 'It retries an error that this text does not print. The log of the owner has it.',
   'gc.feed': (id: string, ms: number, untilMs: number) =>
-    `${changefeed(id)} holds garbage collection at ${utc(ms)}. It must go on before ${utc(untilMs)}.`,
+    `${changefeed(id)} holds garbage collection at ${formatUtc(ms)}. It must go on before ${formatUtc(untilMs)}.`,
   'gc.feed-late': (id: string, untilMs: number) =>
-    `${changefeed(id)} had to go on before ${utc(untilMs)}: the versions that it needs may be collected.`,
+    `${changefeed(id)} had to go on before ${formatUtc(untilMs)}: the versions that it needs may be collected.`,
   'gc.ttl': 'That assumes the default `gc-ttl` of 24 h. Afterwards it can only be created anew.',
   'gc.tidb': (ms: number) =>
     ms === 0
       ? '`gc_worker` has not set a safe point yet.'
-      : `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${utc(ms)}.`,
+      : `Only TiDB itself (\`gc_worker\`) holds garbage collection, at ${formatUtc(ms)}.`,
   'gc.life-time':
     'That is normal unless it is much older than `tidb_gc_life_time`. Then look for a long transaction.',
   'gc.unset': 'That is normal in a new cluster, or in one without TiDB. Otherwise check `tidb_gc_enable`.',
   'gc.holder': (service: string, ms: number) =>
     ms === 0
       ? `\`${service}\` holds all garbage collection back: its safe point is 0.`
-      : `\`${service}\` holds garbage collection at ${utc(ms)}.`,
+      : `\`${service}\` holds garbage collection at ${formatUtc(ms)}.`,
   'gc.later': (service: string, ms: number) =>
-    `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : span(ms)} ahead of that, and holds nothing back.`,
+    `\`${service}\` is ${ms === 0 ? 'less than 1 ms' : formatSpan(ms)} ahead of that, and holds nothing back.`,
   'gc.point': (service: string, ms: number) =>
-    ms === 0 ? `\`${service}\` has a safe point of 0.` : `\`${service}\` has a safe point at ${utc(ms)}.`,
+    ms === 0
+      ? `\`${service}\` has a safe point of 0.`
+      : `\`${service}\` has a safe point at ${formatUtc(ms)}.`,
   'gc.part': 'The list is incomplete: another service may have an older one.',
   'gc.nobody': 'No service holds garbage collection back.',
-  'gc.expires': (ms: number) => `Unless it is renewed, it expires at ${utc(ms)}.`,
+  'gc.expires': (ms: number) => `Unless it is renewed, it expires at ${formatUtc(ms)}.`,
   'gc.for-ever': 'It never expires.',
-  'gc.expired': (service: string, ms: number) => `The safe point of \`${service}\` expired at ${utc(ms)}.`,
+  'gc.expired': (service: string, ms: number) =>
+    `The safe point of \`${service}\` expired at ${formatUtc(ms)}.`,
   'gc.not-run': '`gc_safe_point` is 0: nothing has been collected yet.',
   'gc.no-timestamp': (text: string) => `\`gc_safe_point\` ${text} is no timestamp, and is ignored.`,
   'gc.lapses': (service: string, count: number) =>
-    `\`${service}\` renews its safe point too late: it lapsed ${n(count, 'time')}, unless lines are missing.`,
+    `\`${service}\` renews its safe point too late: it lapsed ${plural(count, 'time')}, unless lines are missing.`,
   'gc.lapse': (fromMs: number, toMs: number) =>
-    `Nothing protected its snapshot from ${utc(fromMs)} to ${utc(toMs)}.`,
+    `Nothing protected its snapshot from ${formatUtc(fromMs)} to ${formatUtc(toMs)}.`,
   'restart.scanned': (ids: Ids, ms: number) =>
-    `${regions(ids)} took up to ${span(ms)} from subscription to the end of the incremental scan.`,
+    `${regionList(ids)} took up to ${formatSpan(ms)} from subscription to the end of the incremental scan.`,
   'restart.queue': (count: number) =>
     `By default a store scans ${count} Regions at a time, and the others queue. The checkpoint stands until the last one is done.`,
   'restart.total': 'Paste `pd-ctl store` for an estimate of the whole lag.',
   'restart.rounds': (id: number, leaders: number, ms: number) =>
-    `After a restart of store ${id}, TiCDC scans up to ${n(leaders, 'Region')} again: ${span(ms)} of lag if a scan takes one second.`,
+    `After a restart of store ${id}, TiCDC scans up to ${plural(leaders, 'Region')} again: ${formatSpan(ms)} of lag if a scan takes one second.`,
   'restart.bytes': (mib: number, ms: number) =>
-    `If the scans have to send all ${size(mib)}, the default speed limit makes that at least ${span(ms)}.`,
+    `If the scans have to send all ${formatMib(mib)}, the default speed limit makes that at least ${formatSpan(ms)}.`,
   'barrier.actor': (id: number, ms: number, executor: string) =>
-    `Actor ${id} holds the barrier: its epoch has been open for ${span(ms)}, and it waits in \`${executor}\`.`,
+    `Actor ${id} holds the barrier: its epoch has been open for ${formatSpan(ms)}, and it waits in \`${executor}\`.`,
   'barrier.leaf': (name: string) => `The innermost call is \`${name}\`.`,
-  'barrier.among': (count: number) => `That is judged from ${n(count, 'actor')}, as far as the text goes.`,
+  'barrier.among': (count: number) =>
+    `That is judged from ${plural(count, 'actor')}, as far as the text goes.`,
   'barrier.state-store': 'All busy actors wait for the state store: look there.',
   'barrier.elsewhere': 'These actors only wait for others. Paste the await-trees of all compute nodes.',
 };

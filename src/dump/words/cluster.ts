@@ -1,59 +1,60 @@
-import { utc } from '../time.ts';
-import { bytes, dollars, num, size, span } from './figures.ts';
+import { formatUtc } from '../time.ts';
+import { formatBytes, dollars, num, formatMib, formatSpan } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { does, have, n, regions, stores } from './grammar.ts';
+import { pluralWithVerb, regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 /** Formats a store's contents as `60 replicas (12 GiB) and 20 leaders`, leaving out the unknown values. */
 const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
-    replicas !== null && n(replicas, 'replica') + (mib === null ? '' : ` (${size(mib)})`),
-    leaders !== null && n(leaders, 'leader'),
+    replicas !== null && plural(replicas, 'replica') + (mib === null ? '' : ` (${formatMib(mib)})`),
+    leaders !== null && plural(leaders, 'leader'),
   ]
     .filter(Boolean)
     .join(' and ');
 
 /** English sentences on stores and Regions: what is broken, what a loss would break, and the traffic between zones. */
-export const clusterWords = {
+export const clusterSentences = {
   'all.healthy': (count: number) =>
     `Every Region has a leader and enough voters, and no replica is down or lags (${num(count)} checked).`,
-  'all.holes': (ids: Ids) => `PD knows no Region for the keys next to ${regions(ids)}.`,
-  'region.no-majority': (ids: Ids) => `${have(ids)} lost the majority of voters: reads and writes stop.`,
-  'region.no-leader': (ids: Ids) => `${have(ids)} no leader that PD knows of.`,
+  'all.holes': (ids: Ids) => `PD knows no Region for the keys next to ${regionList(ids)}.`,
+  'region.no-majority': (ids: Ids) =>
+    `${regionsHave(ids)} lost the majority of voters: reads and writes stop.`,
+  'region.no-leader': (ids: Ids) => `${regionsHave(ids)} no leader that PD knows of.`,
   'pd.few-leaders': 'PD counts far fewer leaders than there are Regions.',
   'pd.undercounted':
     'The real figure may be higher: many Regions have no leader that PD knows of, and are not counted.',
   'pd.restarted':
     'PD may have restarted: it then knows a leader only once that leader reports, while writes can go on. Paste again in a minute. If leaders are still missing, look at TiKV’s log.',
-  'region.few-voters': (ids: Ids, wanted: number) => `${have(ids)} fewer than ${wanted} voters.`,
-  'region.down': (ids: Ids, on: Ids) => `${have(ids)} a silent replica, on ${stores(on)}.`,
-  'region.pending': (ids: Ids, on: Ids) => `${have(ids)} a replica that lags, on ${stores(on)}.`,
+  'region.few-voters': (ids: Ids, wanted: number) => `${regionsHave(ids)} fewer than ${wanted} voters.`,
+  'region.down': (ids: Ids, on: Ids) => `${regionsHave(ids)} a silent replica, on ${storeList(on)}.`,
+  'region.pending': (ids: Ids, on: Ids) => `${regionsHave(ids)} a replica that lags, on ${storeList(on)}.`,
   'region.waits': (ids: Ids) =>
-    `${have(ids)} a majority only with a replica that lags, so writes wait for it.`,
+    `${regionsHave(ids)} a majority only with a replica that lags, so writes wait for it.`,
   'all.halted': '`halt-scheduling` is true, so PD repairs and balances nothing.',
   'region.answers': (id: number, living: number, voters: number, leader: number) =>
     `Region ${id} answers: ${living} of ${voters} voters live, and store ${leader} leads.`,
   'region.recover':
     'Bring the stores of the voters back. Only if they are gone for good, use `unsafe remove-failed-stores`, which can lose writes.',
   'region.check': (what: string, found: number) =>
-    `\`region check ${what}\` finds ${found === 0 ? 'nothing' : n(found, 'Region')}.`,
+    `\`region check ${what}\` finds ${found === 0 ? 'nothing' : plural(found, 'Region')}.`,
   'region.check-late':
     'A leader reports a replica as down only after 10 min of silence. Regions without a leader report nothing.',
   'store.up': (count: number) => `Every store is Up (${count} checked).`,
   'store.state': (id: number, state: string, replicas: number | null, leaders: number | null) =>
     `Store ${id} is ${state}.${(replicas ?? leaders) === null ? '' : ` PD counts ${held(replicas, null, leaders)} on it.`}`,
   'store.no-heartbeat': 'PD shows no heartbeat from it, though it does for other stores.',
-  'store.silent': (ms: number) => `The silence has lasted ${span(ms)}.`,
+  'store.silent': (ms: number) => `The silence has lasted ${formatSpan(ms)}.`,
   'store.replaced': (ms: number) =>
-    `PD replaces the replicas of a store after ${span(ms)} of silence (\`max-store-down-time\`), if another store can take them.`,
+    `PD replaces the replicas of a store after ${formatSpan(ms)} of silence (\`max-store-down-time\`), if another store can take them.`,
   'store.being-replaced': 'PD replaces its replicas now, if another store can take them.',
   'store.full': (id: number, freeMib: number, mib: number, ratio: number) =>
-    `Store ${id} counts as full and gets no replicas: ${size(freeMib)} of ${size(mib)} are free (\`low-space-ratio\` ${ratio}).`,
+    `Store ${id} counts as full and gets no replicas: ${formatMib(freeMib)} of ${formatMib(mib)} are free (\`low-space-ratio\` ${ratio}).`,
   'offline.no-leader': (id: number, ids: Ids) =>
-    `Store ${id} stays Offline because ${have(ids)} no leader. PD moves replicas only through a leader.`,
+    `Store ${id} stays Offline because ${regionsHave(ids)} no leader. PD moves replicas only through a leader.`,
   'offline.few-stores': (id: number, up: number, wanted: number) =>
-    `Store ${id} stays Offline: no store can take its replicas. It needs ${n(wanted, 'other store')} Up, and has ${up}.`,
+    `Store ${id} stays Offline: no store can take its replicas. It needs ${plural(wanted, 'other store')} Up, and has ${up}.`,
   'offline.no-target': (id: number, ids: Ids) =>
-    `Store ${id} stays Offline: no store can take ${regions(ids)}. The others have a replica already, are full, or break a constraint or the \`isolation-level\`.`,
+    `Store ${id} stays Offline: no store can take ${regionList(ids)}. The others have a replica already, are full, or break a constraint or the \`isolation-level\`.`,
   'offline.no-limit': (id: number) => `Store ${id} stays Offline: \`replica-schedule-limit\` is 0.`,
   'offline.switched-off': (id: number, name: string, value: string) =>
     `Store ${id} stays Offline: \`${name}\` is ${value}.`,
@@ -65,48 +66,50 @@ export const clusterWords = {
     `Store ${id} is being emptied: ${held(replicas, mib, leaders)} to go.`,
   'offline.keep-running': 'Keep it running until it is Tombstone.',
   'offline.target': (region: number, store: number) => `Region ${region} can go to store ${store}.`,
-  'offline.sending': (count: number) => `It is sending ${n(count, 'snapshot')}.`,
+  'offline.sending': (count: number) => `It is sending ${plural(count, 'snapshot')}.`,
   'offline.again': 'Paste the store again in ten minutes: the difference gives the time left.',
   'offline.rate': (moved: number, ms: number, leftMs: number) =>
-    `${n(moved, 'replica')} left it in ${span(ms)}. At that rate it is empty in ${span(leftMs)}.`,
+    `${plural(moved, 'replica')} left it in ${formatSpan(ms)}. At that rate it is empty in ${formatSpan(leftMs)}.`,
   'offline.still': (ms: number) =>
-    `Its count has not fallen in ${span(ms)}. Look for \`operator timeout\` in PD’s log.`,
+    `Its count has not fallen in ${formatSpan(ms)}. Look for \`operator timeout\` in PD’s log.`,
   'all.zone': (zone: string, stop: number, move: number | null) =>
-    `If ${zone} dies, ${does(stop, 'Region', 'stop')}${move === null ? '' : ` and ${does(move, 'leader', 'move')}`}.`,
+    `If ${zone} dies, ${pluralWithVerb(stop, 'Region', 'stop')}${move === null ? '' : ` and ${pluralWithVerb(move, 'leader', 'move')}`}.`,
   'all.any-store': 'Any one store may die: no Region stops for it.',
   'all.any-pair': 'Any two stores may die: no Region stops for it.',
   'all.pairs': (a: number, b: number, most: number, least: number) =>
-    `If two stores die, ${least === most ? '' : `${num(least)} to `}${does(most, 'Region', 'stop')}. ${least === most ? 'One such' : 'The worst'} pair is ${a} and ${b}.`,
-  'loss.zone': (zone: string, stop: number) => `If ${zone} dies, at least ${does(stop, 'Region', 'stop')}.`,
-  'loss.fragile': (ids: Ids, on: Ids) => `${have(ids)} no voter to spare. Keep ${stores(on)} running.`,
+    `If two stores die, ${least === most ? '' : `${num(least)} to `}${pluralWithVerb(most, 'Region', 'stop')}. ${least === most ? 'One such' : 'The worst'} pair is ${a} and ${b}.`,
+  'loss.zone': (zone: string, stop: number) =>
+    `If ${zone} dies, at least ${pluralWithVerb(stop, 'Region', 'stop')}.`,
+  'loss.fragile': (ids: Ids, on: Ids) =>
+    `${regionsHave(ids)} no voter to spare. Keep ${storeList(on)} running.`,
   'loss.lagging': (ids: Ids, on: Ids) =>
-    `${have(ids)} no voter to spare until a replica that lags has caught up. Keep ${stores(on)} running.`,
-  'loss.waits': (ids: Ids) => `But writes to ${regions(ids)} then wait for a replica that lags.`,
+    `${regionsHave(ids)} no voter to spare until a replica that lags has caught up. Keep ${storeList(on)} running.`,
+  'loss.waits': (ids: Ids) => `But writes to ${regionList(ids)} then wait for a replica that lags.`,
   'loss.moves-unknown': 'How many leaders move is unknown.',
-  'loss.besides': (count: number) => `That is besides ${n(count, 'Region')} without a majority now.`,
+  'loss.besides': (count: number) => `That is besides ${plural(count, 'Region')} without a majority now.`,
   'loss.zone-bounds': (zone: string, least: number, most: number, all: number) =>
-    `If ${zone} dies, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${n(all, 'Region')} stop.`,
+    `If ${zone} dies, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${plural(all, 'Region')} stop.`,
   'loss.store-bounds': (id: number, least: number, most: number, all: number) =>
-    `If store ${id} dies too, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${n(all, 'Region')} stop.`,
+    `If store ${id} dies too, ${least === most ? '' : `${num(least)} to `}${num(most)} of about ${plural(all, 'Region')} stop.`,
   'loss.spread': (stop: number) => `It is ${num(stop)} if replicas are spread as evenly as they can be.`,
   'loss.counted': (replicas: number) =>
-    `Estimated from the stores’ counts, at ${n(replicas, 'replica')} a Region.`,
+    `Estimated from the stores’ counts, at ${plural(replicas, 'replica')} a Region.`,
   'all.traffic': (crossing: number, written: number) =>
-    `Replication sends ${bytes(crossing)} a minute between zones, for ${bytes(written)} written.`,
+    `Replication sends ${formatBytes(crossing)} a minute between zones, for ${formatBytes(written)} written.`,
   'traffic.price': (usd: number, perGb: number) =>
     `That costs ${dollars(usd)} in 30 days, at $${perGb} a GB.`,
-  'traffic.from': (zone: string, count: number) => `${zone} sends ${bytes(count)}.`,
+  'traffic.from': (zone: string, count: number) => `${zone} sends ${formatBytes(count)}.`,
   'traffic.logical':
     'These are logical bytes: Raft adds some, compression saves some. Reads and the traffic of clients are not counted.',
   'traffic.no-writes': 'The texts report no writes, so they say nothing about traffic between zones.',
   'slow.stalled': (id: number, ms: number, entries: number) =>
-    `Store ${id} stood still for ${span(ms)} over ${entries === 1 ? 'one log entry' : `${entries} log entries`}: its disk or its CPU stalled.`,
+    `Store ${id} stood still for ${formatSpan(ms)} over ${entries === 1 ? 'one log entry' : `${entries} log entries`}: its disk or its CPU stalled.`,
   'slow.busy': (id: number, ms: number, entries: number) =>
-    `Store ${id} took ${span(ms)} for one batch of ${num(entries)} log entries: it may be overloaded.`,
-  'slow.look': (ms: number) => `Look at its disk latency just before ${utc(ms)}.`,
+    `Store ${id} took ${formatSpan(ms)} for one batch of ${num(entries)} log entries: it may be overloaded.`,
+  'slow.look': (ms: number) => `Look at its disk latency just before ${formatUtc(ms)}.`,
   'slow.everybody': 'Regions that it leads wait, and so does each request that touches one of them.',
   'slow.score': (id: number, score: number, leaders: number | null) =>
-    `Store ${id} has a slow score of ${score}${leaders === null ? '' : ` and leads ${n(leaders, 'Region')}`}.`,
+    `Store ${id} has a slow score of ${score}${leaders === null ? '' : ` and leads ${plural(leaders, 'Region')}`}.`,
   'slow.evicts':
     '`evict-slow-store-scheduler` takes leaders away only at a score of 100, and only if a single store is slow.',
 };

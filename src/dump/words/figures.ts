@@ -4,14 +4,15 @@ import { DAY, HOUR, MINUTE, SECOND } from '../time.ts';
 
 export const num = (value: number): string => String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 export const tenths = (value: number): string => String(Math.round(value * 10) / 10);
-export const share = (part: number, all: number): string => `${tenths(all === 0 ? 0 : (100 * part) / all)} %`;
+export const formatShare = (part: number, all: number): string =>
+  `${tenths(all === 0 ? 0 : (100 * part) / all)} %`;
 /** Formats the used share of a disk, such as `64 %` or `0.4 %`. */
 export const percent = (part: number): string =>
-  part < 0.1 ? share(part, 1) : `${Math.round(100 * part)} %`;
+  part < 0.1 ? formatShare(part, 1) : `${Math.round(100 * part)} %`;
 export const dollars = (usd: number): string => `$${usd < 100 ? usd.toFixed(2) : num(usd)}`;
 
 /** Formats a duration, such as `13 ms`, `7.7 s` or `5 h 15 min 47 s`. */
-export function span(ms: number): string {
+export function formatSpan(ms: number): string {
   if (ms < SECOND) return `${Math.max(0, Math.round(ms))} ms`;
   if (ms < MINUTE) return `${tenths(ms / SECOND)} s`;
   const all = Math.round(ms / SECOND) * SECOND;
@@ -34,19 +35,19 @@ function scaled(value: number, step: number, [unit, ...larger]: readonly string[
 }
 
 /** Formats bytes in decimal units, in which traffic is billed. PD's sizes use binary units instead. */
-export const bytes = (count: number): string => scaled(count, 1_000, ['B', 'kB', 'MB', 'GB', 'TB']);
-export const size = (mib: number): string => scaled(mib, 1_024, ['MiB', 'GiB', 'TiB']);
+export const formatBytes = (count: number): string => scaled(count, 1_000, ['B', 'kB', 'MB', 'GB', 'TB']);
+export const formatMib = (mib: number): string => scaled(mib, 1_024, ['MiB', 'GiB', 'TiB']);
 
 const IDS_MAX = 6;
 export type Ids = readonly number[];
-export const some = (ids: Ids): string =>
+export const formatIds = (ids: Ids): string =>
   ids.slice(0, IDS_MAX).join(', ') + (ids.length > IDS_MAX ? ' …' : '');
 
 /**
  * Formats a list of names in backquotes. The names arrive joined by commas, because an array of strings inside a `Sentence` would be read
  * as a nested sentence.
  */
-export function listed(joined: string): string {
+export function formatNames(joined: string): string {
   const names = joined.split(', ');
   return `\`${names.slice(0, IDS_MAX).join('`, `')}\`${names.length > IDS_MAX ? ' …' : ''}`;
 }

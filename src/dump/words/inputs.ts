@@ -1,12 +1,12 @@
-import type { Form, Unit } from '../read/reading.ts';
-import { listed, num, size, some } from './figures.ts';
+import type { CellFormat, CellLocationKind } from '../read/reading.ts';
+import { formatNames, num, formatMib, formatIds } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { n, stores } from './grammar.ts';
+import { plural, storeList } from './grammar.ts';
 
 const unread = (what: string, instead: string) => (name: string, line: number) =>
   `${name}: line ${line}: ${what}, which is not read; ${instead}.`;
 
-const EXPECTED: Readonly<Record<Form, string>> = {
+const EXPECTED: Readonly<Record<CellFormat, string>> = {
   id: 'an id',
   count: 'a whole number',
   number: 'a number',
@@ -24,13 +24,13 @@ const EXPECTED: Readonly<Record<Form, string>> = {
   'all-digits': 'all digits (scientific notation has rounded it; save the column as plain numbers)',
 };
 
-function places(unit: Unit, at: Ids): string {
-  if (at.length < 2) return at.length === 0 ? '' : `${unit} ${some(at)}: `;
-  return `${num(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${some(at)}): `;
+function places(unit: CellLocationKind, at: Ids): string {
+  if (at.length < 2) return at.length === 0 ? '' : `${unit} ${formatIds(at)}: `;
+  return `${num(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${formatIds(at)}): `;
 }
 
 /** English sentences on unsupported texts, and on what is assumed if a text is incomplete. */
-export const inputWords = {
+export const inputSentences = {
   'topic.layout': 'The layout',
   'topic.listed': 'The Regions in the texts',
   'unread.toml': unread(
@@ -66,30 +66,37 @@ export const inputWords = {
       ? `${name}: a binary file; paste the text of \`pd-ctl store\` instead.`
       : `${name}: packed with ${packing}; unpack it with \`${packing === 'gzip' ? 'gunzip' : 'unzip'}\` first.`,
   'read.skipped': (name: string, line: number, words: string, others: number) =>
-    `${name}: line ${line} (“${words}”) is not understood${others === 0 ? '' : `, nor ${others === 1 ? 'is' : 'are'} ${n(others, 'later line')}`}.`,
+    `${name}: line ${line} (“${words}”) is not understood${others === 0 ? '' : `, nor ${others === 1 ? 'is' : 'are'} ${plural(others, 'later line')}`}.`,
   'read.some-peers': (name: string) =>
     `${name}: has only some replicas of each Region; for majorities run \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`.`,
   'read.last-region': (name: string, id: number) => `${name}: ends within Region ${id}, which is left out.`,
-  'read.cell': (name: string, unit: Unit, at: number[], field: string, form: Form, got: string) =>
+  'read.cell': (
+    name: string,
+    unit: CellLocationKind,
+    at: number[],
+    field: string,
+    form: CellFormat,
+    got: string,
+  ) =>
     `${name}: ${places(unit, at)}\`${field}\`: expected ${EXPECTED[form]}, got ${got}${at.length > 1 ? ' in the first' : ''}.`,
   'read.some-rows': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of the ${n(count, 'row')} that tiup counts are there.`,
+    `${name}: ${num(read)} of the ${plural(count, 'row')} that tiup counts are there.`,
   'read.no-anchor': (name: string, line: number, alias: string) =>
     `${name}: line ${line}: the alias \`*${alias}\` has no anchor; expected \`&${alias}\` above it.`,
   'read.aliases': (name: string, line: number, alias: string) =>
     `${name}: line ${line}: aliases such as \`*${alias}\` expand to thousands of copies, so the YAML is not read; run \`tiup cluster show-config NAME\` instead.`,
   'tiup.status': (role: string, status: string, addresses: string, count: number, all: number) =>
-    `tiup shows ${status} for ${count} of ${n(all, `\`${role}\` server`)}: ${addresses}.`,
+    `tiup shows ${status} for ${count} of ${plural(all, `\`${role}\` server`)}: ${addresses}.`,
   'tiup.unasked': 'It asks PD about stores, and PD does not answer, so their states are not known.',
   'tiup.unregistered': 'PD knows no store there: it has never started, or has been removed.',
   'unproven.stores': (ids: Ids) =>
-    `That holds only if ${stores(ids)} ${ids.length === 1 ? 'is' : 'are'} Up, which no text shows. Add \`pd-ctl store\`.`,
+    `That holds only if ${storeList(ids)} ${ids.length === 1 ? 'is' : 'are'} Up, which no text shows. Add \`pd-ctl store\`.`,
   'unproven.rows': (addresses: string) =>
     `That leaves out what tiup shows for ${addresses}. Add \`pd-ctl store\`.`,
   'unproven.members': 'That holds only if all its members answer, which no text shows. Add `pd-ctl health`.',
-  'unproven.cells': (fields: string) => `That leaves out what could not be read in ${listed(fields)}.`,
-  'read.members': (count: number) => n(count, 'PD member'),
-  'read.invented': (count: number) => n(count, 'invented Region'),
+  'unproven.cells': (fields: string) => `That leaves out what could not be read in ${formatNames(fields)}.`,
+  'read.members': (count: number) => plural(count, 'PD member'),
+  'read.invented': (count: number) => plural(count, 'invented Region'),
   'missing.labels': 'Where the stores stand: the texts leave their labels out. Add `pd-ctl store`.',
   'assumed.all-stores':
     'Whether these are all stores: the text does not show it, and Raftide assumes so. `pd-ctl store` would settle it.',
@@ -103,16 +110,16 @@ export const inputWords = {
   'assumed.healthy': (leaders: boolean) =>
     `Which replicas ${leaders ? 'lead, ' : ''}lag or are silent: the texts leave it out. \`pd-ctl region\` has it.`,
   'assumed.unmatched': (address: string, others: number) =>
-    `What is on ${address}${others === 0 ? '' : ` and ${n(others, 'other server')}`}: the texts give no store id for the address, so no fact counts it.`,
+    `What is on ${address}${others === 0 ? '' : ` and ${plural(others, 'other server')}`}: the texts give no store id for the address, so no fact counts it.`,
   'assumed.scale-out':
     'The rest of the cluster: a topology without `pd_servers` or `tikv_servers` is one for a scale-out. Add `tiup cluster show-config NAME`.',
   'assumed.pods': (zones: number, isGuessed: boolean) =>
-    `Where Kubernetes puts the pods: Raftide deals them over ${n(zones, 'zone')}${isGuessed ? ' (the file names none)' : ''}, each on a node of its own.`,
+    `Where Kubernetes puts the pods: Raftide deals them over ${plural(zones, 'zone')}${isGuessed ? ' (the file names none)' : ''}, each on a node of its own.`,
   'assumed.any-node':
     'Where Kubernetes puts the pods: nothing in the file spreads TiKV over zones, so all may land in one. `topologySpreadConstraints` would spread them.',
   'story.layout': 'Your layout',
   'story.invented': (storeCount: number, regionCount: number) =>
-    `Your layout of ${n(storeCount, 'store')}, with ${n(regionCount, 'invented Region')}.`,
+    `Your layout of ${plural(storeCount, 'store')}, with ${plural(regionCount, 'invented Region')}.`,
   'story.invented-stop': (stopped: number, all: number) =>
     `The outage leaves ${stopped} of the ${all} invented Regions without a majority.`,
   'run.keyless':
@@ -121,16 +128,17 @@ export const inputWords = {
   'layout.invented': (count: number) =>
     `The file has no Regions, so ${num(count)} are invented and placed as PD would. Their counts show shares; sizes and load are not yours.`,
   'layout.few': (wanted: number, voters: number) =>
-    `PD wants ${n(wanted, 'replica')} of each Region and finds room for ${voters}: there are too few stores, or too few places for \`isolation-level\`.`,
+    `PD wants ${plural(wanted, 'replica')} of each Region and finds room for ${voters}: there are too few stores, or too few places for \`isolation-level\`.`,
   'layout.unused': (label: string) =>
     `PD will ignore the label \`${label}\`, and may put several replicas into one place: \`replication.location-labels\` does not name it.`,
   'layout.unlabelled': (labels: string) =>
     `\`location-labels\` names what the file gives no store: ${labels}.`,
   'listed.stores': (count: number) => `The ${num(count)} stores in the texts are Up.`,
-  'listed.some': (count: number) => `The texts list ${n(count, 'Region')}, which may not be all.`,
-  'listed.regions': (count: number) => `The texts list ${n(count, 'Region')} without all their replicas.`,
+  'listed.some': (count: number) => `The texts list ${plural(count, 'Region')}, which may not be all.`,
+  'listed.regions': (count: number) =>
+    `The texts list ${plural(count, 'Region')} without all their replicas.`,
   'listed.sizes': (mib: number, empty: number, id: number, most: number) =>
-    `That is ${size(mib)}, with ${n(empty, 'empty Region')}. The largest is Region ${id}, with ${size(most)}.`,
+    `That is ${formatMib(mib)}, with ${plural(empty, 'empty Region')}. The largest is Region ${id}, with ${formatMib(most)}.`,
   'listed.leaders': (store: number, count: number) => `Store ${store} leads the most: ${num(count)}.`,
   'listed.replicas': 'Where their replicas lie: add all of `TIKV_REGION_PEERS` and `TIKV_STORE_STATUS`.',
 };

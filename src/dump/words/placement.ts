@@ -1,21 +1,21 @@
-import { num, span, tenths } from './figures.ts';
+import { num, formatSpan, tenths } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { have, n, regions, stores } from './grammar.ts';
+import { regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 const PASTE = 'Paste `pd-ctl config placement-rules show`.';
 const andOthers = (target: string, others: number): string =>
-  `\`${target}\`${others === 0 ? '' : ` and ${n(others, 'other')}`}`;
+  `\`${target}\`${others === 0 ? '' : ` and ${plural(others, 'other')}`}`;
 
 /** Describes what a placement rule asks for, such as `3 voters for all keys, at most one in each zone`. */
 function demandOf(count: number, role: string, where: string, level: string, isEverywhere: boolean): string {
   const keys = isEverywhere ? 'all keys' : 'a range of keys';
   const constraints = where === '' ? '' : `, on stores with \`${where}\``;
   const isolation = level === '' ? '' : `, at most one in each ${level}`;
-  return `${n(count, role)} for ${keys}${constraints}${isolation}`;
+  return `${plural(count, role)} for ${keys}${constraints}${isolation}`;
 }
 
 /** English sentences on placement rules, DR auto-sync and store limits. */
-export const placementWords = {
+export const placementSentences = {
   'topic.placement': 'Placement rules and replication',
   'rules.withheld':
     'The texts point to placement rules that they do not give. Verdicts that depend on the rules are withheld.',
@@ -25,29 +25,29 @@ export const placementWords = {
   'doubt.policies': `Placement policies name tables, not their keys. ${PASTE}`,
   'doubt.dr': `DR auto-sync places replicas by rules. ${PASTE}`,
   'doubt.voters': (ids: Ids, wanted: number) =>
-    `${have(ids)} another number of voters than ${wanted}. ${PASTE}`,
-  'doubt.learners': (ids: Ids) => `${have(ids)} a learner on a TiKV store. ${PASTE}`,
+    `${regionsHave(ids)} another number of voters than ${wanted}. ${PASTE}`,
+  'doubt.learners': (ids: Ids) => `${regionsHave(ids)} a learner on a TiKV store. ${PASTE}`,
   'doubt.counts': (each: number, wanted: number) =>
     `The stores count ${tenths(each)} replicas for each leader, not ${wanted}. ${PASTE}`,
-  'doubt.reserved': (ids: Ids) => `A label reserves ${stores(ids)} for rules that name it. ${PASTE}`,
+  'doubt.reserved': (ids: Ids) => `A label reserves ${storeList(ids)} for rules that name it. ${PASTE}`,
   'doubt.leaders': (zone: string) =>
     `No store in ${zone} has a leader, as if a rule allowed only followers there. ${PASTE}`,
   'doubt.tiflash': `That depends on how many TiFlash replicas the tables have. ${PASTE}`,
   'rules.off': 'PD ignores the pasted rules: `enable-placement-rules` is off.',
   'rules.read': (count: number, overridden: number, isAll: boolean) =>
-    `${n(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${num(overridden)} overridden`}.`,
+    `${plural(count, 'placement rule')} ${isAll ? 'in force' : 'read'}${overridden === 0 ? '' : `, and ${num(overridden)} overridden`}.`,
   'rules.asks': (name: string, others: number, ...rule: Parameters<typeof demandOf>) =>
     `${andOthers(name, others)}: ${demandOf(...rule)}.`,
   'rules.unmet': (name: string, count: number, room: number) =>
-    `The rule \`${name}\` cannot be met: it asks for ${n(count, 'replica')}, and the stores that stay can hold ${room}.`,
+    `The rule \`${name}\` cannot be met: it asks for ${plural(count, 'replica')}, and the stores that stay can hold ${room}.`,
   'rules.needs': 'Add a store that meets its constraints and its isolation level, or change the rule.',
   'rules.missing': (ids: Ids, count: number, role: string) =>
-    `${have(ids)} fewer than the ${n(count, role)} that a rule asks for, on the stores that it allows.`,
+    `${regionsHave(ids)} fewer than the ${plural(count, role)} that a rule asks for, on the stores that it allows.`,
   'rules.role': (ids: Ids, count: number, role: string) =>
-    `${have(ids)} a replica in the wrong role, where a rule asks for ${n(count, role)}.`,
+    `${regionsHave(ids)} a replica in the wrong role, where a rule asks for ${plural(count, role)}.`,
   'rules.repair': 'PD repairs that by itself, if a store can take the replica.',
   'rules.extra': (ids: Ids) =>
-    `${have(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
+    `${regionsHave(ids)} more replicas than asked for. That is usual during a move, and PD removes the extra ones.`,
   'all.fit': (count: number) => `Every Region meets its placement rules (${num(count)} checked).`,
   'policy.PENDING': (target: string, others: number) =>
     `PD is not moving ${andOthers(target, others)} to where the policy asks. If that lasts, compare the policy with \`SHOW PLACEMENT LABELS\`: too few stores may meet it.`,
@@ -56,17 +56,18 @@ export const placementWords = {
   'policy.SCHEDULED': (target: string, others: number) =>
     `PD has placed ${andOthers(target, others)} as the policy asks.`,
   'limits.read': (least: number, most: number) =>
-    `Store limits let a store take ${least === most ? '' : `${num(least)} to `}${n(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
+    `Store limits let a store take ${least === most ? '' : `${num(least)} to `}${plural(most, 'replica')} a minute. With \`pd-ctl store\`, they give the time of a move.`,
   'dr.mode': (primary: string, dr: string) =>
     `DR auto-sync is on: a write needs a voter in ${primary} and one in ${dr}.`,
   'dr.waits': (ms: number) =>
-    `If the voters of one site are lost, writes wait for ${span(ms)} (\`wait-store-timeout\`).`,
+    `If the voters of one site are lost, writes wait for ${formatSpan(ms)} (\`wait-store-timeout\`).`,
   'dr.sites':
     'DR auto-sync is on. For its sites and its timeout, paste `pd-ctl config show replication-mode`.',
   'dr.behind': (state: string) =>
     `DR auto-sync is in the state \`${state}\`, not \`sync\`: the DR site may lack acknowledged writes.`,
-  'dr.zone': (zone: string, ms: number) => `If ${zone} dies, writes wait for at least ${span(ms)}.`,
-  'dr.stores': (ids: Ids, ms: number) => `Without ${stores(ids)}, writes wait for at least ${span(ms)}.`,
+  'dr.zone': (zone: string, ms: number) => `If ${zone} dies, writes wait for at least ${formatSpan(ms)}.`,
+  'dr.stores': (ids: Ids, ms: number) =>
+    `Without ${storeList(ids)}, writes wait for at least ${formatSpan(ms)}.`,
   'dr.then':
     'Majorities hold, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
   'dr.maybe':
@@ -74,7 +75,7 @@ export const placementWords = {
   'dr.unknown':
     'Under DR auto-sync, writes may wait although majorities hold. Paste `pd-ctl config show replication-mode`.',
   'offline.rule': (id: number, name: string, count: number, room: number) =>
-    `Store ${id} stays Offline: the rule \`${name}\` asks for ${n(count, 'replica')}, and the other stores can hold ${room}.`,
+    `Store ${id} stays Offline: the rule \`${name}\` asks for ${plural(count, 'replica')}, and the other stores can hold ${room}.`,
   'offline.isolation': (id: number, level: string) =>
     `Store ${id} stays Offline: \`isolation-level\` allows one replica in each ${level}, and too few are left without it.`,
   'offline.tiflash': (id: number) =>
@@ -84,16 +85,16 @@ export const placementWords = {
   'offline.unknown': (id: number) =>
     `Store ${id} is Offline. The texts do not say whether other stores can take its replicas.`,
   'offline.least': (ms: number, ids: Ids, perMinute: number) =>
-    `That takes at least ${span(ms)}: \`store limit\` lets ${stores(ids)} take ${n(perMinute, 'replica')} a minute.`,
+    `That takes at least ${formatSpan(ms)}: \`store limit\` lets ${storeList(ids)} take ${plural(perMinute, 'replica')} a minute.`,
   'offline.own-limit': (ms: number, id: number, perMinute: number) =>
-    `That takes at least ${span(ms)}: its own \`remove-peer\` limit is ${num(perMinute)} a minute. Raise it with \`store limit ${id} N remove-peer\`.`,
+    `That takes at least ${formatSpan(ms)}: its own \`remove-peer\` limit is ${num(perMinute)} a minute. Raise it with \`store limit ${id} N remove-peer\`.`,
   'offline.usual-limit': 'That assumes the default limits. Paste `pd-ctl store limit` for yours.',
   'offline.by-count': 'It is less if many Regions are small: up to 20 MiB, one counts a fifth.',
-  'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${stores(ids)}.`,
+  'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${storeList(ids)}.`,
   'leaders.unknown': (most: number, count: number, least: number, others: number) =>
     `Leaders are uneven, perhaps by rule: store ${most} has ${num(count)}, store ${least} has ${num(others)}.`,
   'loss.unknown': 'What stops when stores die cannot be told from their counts alone. Paste `pd-ctl region`.',
-  'region.counted': (ids: Ids) => `${regions(ids)} may have too few voters.`,
+  'region.counted': (ids: Ids) => `${regionList(ids)} may have too few voters.`,
   'why.other-rule': 'Another placement rule begins between the two, as for each table on TiFlash.',
   'why.rules': 'The reason depends on placement rules that are not in the texts.',
 };

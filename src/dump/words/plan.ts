@@ -1,6 +1,6 @@
-import { dollars, num, percent, size, some, span } from './figures.ts';
+import { dollars, num, percent, formatMib, formatIds, formatSpan } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { does, have, n, regions, stores } from './grammar.ts';
+import { pluralWithVerb, regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 const sentenceCase = (words: string): string => words.replace(/^./, (first) => first.toUpperCase());
 
@@ -13,13 +13,13 @@ function demanded(key: string, op: string, values: string): string {
 }
 
 /** English sentences on what a planned change would do, and on errors in the text that describes the change. */
-export const planWords = {
+export const planSentences = {
   'topic.plan': 'The planned change',
 
   'plan.no-step': (got: string) =>
     `expected steps such as \`remove 1 4; add 2 zone=east; replicas 5; limit 60\`, or \`restart 30s\`, got ${JSON.stringify(got)}`,
   'plan.no-store': (got: string, ids: Ids) =>
-    `remove: expected the id or address of a store (${some(ids)}), or a label such as \`zone=east\`, got ${JSON.stringify(got)}`,
+    `remove: expected the id or address of a store (${formatIds(ids)}), or a label such as \`zone=east\`, got ${JSON.stringify(got)}`,
   'plan.bad-addition': (got: string) =>
     `add: expected a number, labels such as \`zone=east\`, or \`capacity=2TiB\`, got ${JSON.stringify(got)}`,
   'plan.no-zones': 'add: no label of the stores names a zone; choose the zone label, or leave the zone out',
@@ -35,28 +35,29 @@ export const planWords = {
   'plan.needs-all': 'A plan needs all stores and all Regions: paste `pd-ctl store` and `pd-ctl region`.',
 
   'plan.refused': (ids: Ids) =>
-    `PD refuses this: \`store delete\` fails for ${stores(ids)}, which ${ids.length === 1 ? 'stays' : 'stay'} in service.`,
+    `PD refuses this: \`store delete\` fails for ${storeList(ids)}, which ${ids.length === 1 ? 'stays' : 'stay'} in service.`,
   'plan.too-few': (left: number, replicas: number) =>
-    `It would leave ${n(left, 'store')}, and \`max-replicas\` is ${replicas}. Add a store first.`,
+    `It would leave ${plural(left, 'store')}, and \`max-replicas\` is ${replicas}. Add a store first.`,
   'plan.all-evicted': 'Leaders are evicted from all other stores.',
   'plan.stays': (ids: Ids, stuck: Ids) =>
-    `It cannot finish: ${stores(ids)} ${ids.length === 1 ? 'keeps' : 'keep'} replicas of ${regions(stuck)}.`,
-  'plan.unmet': (stuck: Ids) => `It cannot finish: PD cannot give ${regions(stuck)} the replicas asked for.`,
+    `It cannot finish: ${storeList(ids)} ${ids.length === 1 ? 'keeps' : 'keep'} replicas of ${regionList(stuck)}.`,
+  'plan.unmet': (stuck: Ids) =>
+    `It cannot finish: PD cannot give ${regionList(stuck)} the replicas asked for.`,
   'plan.no-limit': '`replica-schedule-limit` is 0, so PD repairs nothing.',
   'plan.switched-off': (name: string, value: string) =>
     `\`${name}\` is ${value}, so PD does not do this repair.`,
   'plan.halted': '`halt-scheduling` is true, so PD does not balance replicas onto new stores.',
-  'plan.reserved': (ids: Ids) => `The label \`specialUse\` keeps replicas off ${stores(ids)}.`,
+  'plan.reserved': (ids: Ids) => `The label \`specialUse\` keeps replicas off ${storeList(ids)}.`,
   'plan.few-stores': (up: number, replicas: number, isConstrained: boolean) =>
-    `A rule asks for ${n(replicas, 'replica')}, each on a store of its own, and only ${num(up)} would be Up${isConstrained ? ' with the labels that it demands' : ''}.`,
-  'plan.full': (ids: Ids) => `No room is left on ${stores(ids)}.`,
+    `A rule asks for ${plural(replicas, 'replica')}, each on a store of its own, and only ${num(up)} would be Up${isConstrained ? ' with the labels that it demands' : ''}.`,
+  'plan.full': (ids: Ids) => `No room is left on ${storeList(ids)}.`,
   'plan.isolation-level': (level: string, replicas: number) =>
-    `With \`isolation-level\` ${level}, each of ${n(replicas, 'replica')} needs its own ${level}, and there would be too few.`,
+    `With \`isolation-level\` ${level}, each of ${plural(replicas, 'replica')} needs its own ${level}, and there would be too few.`,
   'plan.no-majority': (region: number) => `Region ${region} has no majority that could agree to a change.`,
   'plan.no-leader': (region: number) =>
     `Region ${region} has no leader, and PD moves replicas only through a leader.`,
   'plan.silent-replica': (region: number, ids: Ids) =>
-    `Region ${region} has a silent replica on ${stores(ids)}, and PD waits for it.`,
+    `Region ${region} has a silent replica on ${storeList(ids)}, and PD waits for it.`,
   'plan.no-store-fits': (region: number) =>
     `The stores that the rules allow for Region ${region} are taken by its other replicas.`,
 
@@ -72,12 +73,13 @@ export const planWords = {
   'plan.moves': (replicas: number, mib: number, varies: boolean) =>
     replicas === 0
       ? 'No replica moves.'
-      : `${varies ? 'About ' : ''}${does(replicas, 'replica', 'move')}, with ${size(mib)}.`,
-  'plan.drops': (count: number) => `${n(count, 'surplus replica')} ${count === 1 ? 'is' : 'are'} removed.`,
+      : `${varies ? 'About ' : ''}${pluralWithVerb(replicas, 'replica', 'move')}, with ${formatMib(mib)}.`,
+  'plan.drops': (count: number) =>
+    `${plural(count, 'surplus replica')} ${count === 1 ? 'is' : 'are'} removed.`,
   'plan.to': (ids: Ids, fewest: number, most: number) =>
     ids.length === 1
-      ? `All go to ${stores(ids)}.`
-      : `${sentenceCase(stores(ids))} get ${fewest === most ? num(most) : `${num(fewest)} to ${num(most)}`} each.`,
+      ? `All go to ${storeList(ids)}.`
+      : `${sentenceCase(storeList(ids))} get ${fewest === most ? num(most) : `${num(fewest)} to ${num(most)}`} each.`,
   'plan.why.leaving': (count: number) => `From stores that leave: ${num(count)}.`,
   'plan.why.down': (count: number) => `In place of replicas on dead stores: ${num(count)}.`,
   'plan.why.missing': (count: number) => `Additional replicas: ${num(count)}.`,
@@ -88,39 +90,41 @@ export const planWords = {
   'plan.no-balancing': (isListed: boolean) =>
     `PD does not balance replicas onto new stores: ${isListed ? '`region-schedule-limit` is 0' : '`balance-region-scheduler` does not run'}.`,
 
-  'plan.stay-empty': (ids: Ids) => `The new ${stores(ids)} ${ids.length === 1 ? 'gets' : 'get'} no replicas.`,
+  'plan.stay-empty': (ids: Ids) =>
+    `The new ${storeList(ids)} ${ids.length === 1 ? 'gets' : 'get'} no replicas.`,
   'plan.lack-label': (key: string, op: string, values: string) =>
     `A placement rule demands ${demanded(key, op, values)}; give labels to \`add\` as \`${key}=VALUE\`.`,
   'plan.no-rule': 'No placement rule allows a store with these labels.',
   'plan.no-gain':
     'No move would even out the scores by more than PD tolerates without making isolation worse.',
   'plan.unsettled': (ids: Ids) =>
-    `So little is free on ${stores(ids)} that PD balances them by free space alone. It may move far more than is counted here, and never settle.`,
+    `So little is free on ${storeList(ids)} that PD balances them by free space alone. It may move far more than is counted here, and never settle.`,
   'plan.awaits': (ids: Ids) =>
-    `PD has to wait for ${stores(ids)}, which ${ids.length === 1 ? 'is' : 'are'} Disconnected.`,
+    `PD has to wait for ${storeList(ids)}, which ${ids.length === 1 ? 'is' : 'are'} Disconnected.`,
 
-  'plan.no-disks': (ids: Ids) => `Whether the replicas fit: the texts lack the disk size of ${stores(ids)}.`,
+  'plan.no-disks': (ids: Ids) =>
+    `Whether the replicas fit: the texts lack the disk size of ${storeList(ids)}.`,
   'plan.room-assumed': 'The other figures assume that they do. Paste `pd-ctl store`.',
   'plan.no-used': (ids: Ids) =>
-    `The outcome depends on how much disk the replicas take, and the texts lack \`used_size\` of ${stores(ids)}. Paste \`pd-ctl store\`.`,
+    `The outcome depends on how much disk the replicas take, and the texts lack \`used_size\` of ${storeList(ids)}. Paste \`pd-ctl store\`.`,
   'plan.may-fill': (ids: Ids) =>
-    `If all files on the disks are the stores’ own, no room is left on ${stores(ids)}.`,
+    `If all files on the disks are the stores’ own, no room is left on ${storeList(ids)}.`,
   'plan.fits': (id: number, before: number, after: number, isBound: boolean) =>
     `They fit. The fullest disk that grows, on store ${id}, ${grows(before, after, isBound)}.`,
   'plan.fullest': (id: number, before: number, after: number, isBound: boolean) =>
     `The fullest disk that grows, on store ${id}, ${grows(before, after, isBound)}.`,
   'plan.fills': (id: number, before: number, after: number, isBound: boolean) =>
     `Store ${id} fills up: its disk ${grows(before, after, isBound)}.`,
-  'plan.fill-too': (ids: Ids) => `So ${ids.length === 1 ? 'does' : 'do'} ${stores(ids)}.`,
+  'plan.fill-too': (ids: Ids) => `So ${ids.length === 1 ? 'does' : 'do'} ${storeList(ids)}.`,
   'plan.few-replicas': (count: number) =>
     `PD does not call a store full while it has fewer than ${count} replicas and more than 8 GiB free.`,
   'plan.low-space': (ratio: number) =>
     `From ${percent(ratio)} on, PD sends a store no more replicas, and takes a less isolated store where the rules allow.`,
 
-  'plan.least': (ms: number) => `It takes at least ${span(ms)}.`,
+  'plan.least': (ms: number) => `It takes at least ${formatSpan(ms)}.`,
   'plan.at-once': 'No limit of PD holds it back.',
   'plan.store-limit': (limit: string, ids: Ids, perMinute: number) =>
-    `The store limit (\`${limit}\`) decides: ${n(perMinute, 'replica')} a minute for ${stores(ids)}${ids.length === 1 ? '' : ' together'}. Add \`limit N\` to the plan to try another.`,
+    `The store limit (\`${limit}\`) decides: ${plural(perMinute, 'replica')} a minute for ${storeList(ids)}${ids.length === 1 ? '' : ' together'}. Add \`limit N\` to the plan to try another.`,
   'plan.own-limit': (id: number, perMinute: number, isDown: boolean) =>
     `The \`remove-peer\` limit of store ${id} decides: ${num(perMinute)} a minute${isDown ? ', and on a store that is Down a replica counts a fifth' : ''}.`,
   'plan.lift-by-delete': (id: number) =>
@@ -128,77 +132,77 @@ export const planWords = {
   'plan.lift-again': (id: number) =>
     `\`store delete\` had lifted it, and \`store limit all\` sets it again. Raise it with \`store limit ${id} N remove-peer\`.`,
   'plan.schedule-limit': (count: number) =>
-    `\`replica-schedule-limit\` decides: ${n(count, 'move')} at a time.`,
+    `\`replica-schedule-limit\` decides: ${plural(count, 'move')} at a time.`,
   'plan.snapshot-rate': (mib: number) =>
-    `TiKV’s rate of snapshots decides: by default ${size(mib)} a second for each store (\`snap-io-max-bytes-per-sec\`).`,
+    `TiKV’s rate of snapshots decides: by default ${formatMib(mib)} a second for each store (\`snap-io-max-bytes-per-sec\`).`,
 
   'plan.receivers': (ids: Ids) =>
-    `That holds for receiving too, here for ${stores(ids)}, so a higher store limit gains nothing.`,
+    `That holds for receiving too, here for ${storeList(ids)}, so a higher store limit gains nothing.`,
   'plan.maybe-snapshots': (ms: number) =>
-    `If the data compresses badly, the rate of snapshots decides instead, and it takes at least ${span(ms)}. \`used_size\` in \`pd-ctl store\` would tell.`,
+    `If the data compresses badly, the rate of snapshots decides instead, and it takes at least ${formatSpan(ms)}. \`used_size\` in \`pd-ctl store\` would tell.`,
   'plan.time-open': (ms: number) =>
-    `How long it takes depends on the size of the snapshots; uncompressed, they need ${span(ms)}. Paste \`pd-ctl store\`, which has \`used_size\`.`,
+    `How long it takes depends on the size of the snapshots; uncompressed, they need ${formatSpan(ms)}. Paste \`pd-ctl store\`, which has \`used_size\`.`,
 
   'plan.traffic': (mib: number, usd: number, price: number) =>
-    `Up to ${size(mib)} cross zones, which costs up to ${dollars(usd)} at $${price} a GB.`,
+    `Up to ${formatMib(mib)} cross zones, which costs up to ${dollars(usd)} at $${price} a GB.`,
   'plan.traffic-likely': (mib: number, usd: number) =>
-    `If no leader moves, it is ${size(mib)} and ${dollars(usd)}.`,
+    `If no leader moves, it is ${formatMib(mib)} and ${dollars(usd)}.`,
   'plan.traffic-about': (mib: number, usd: number, price: number) =>
-    `About ${size(mib)} cross zones, which costs about ${dollars(usd)} at $${price} a GB.`,
+    `About ${formatMib(mib)} cross zones, which costs about ${dollars(usd)} at $${price} a GB.`,
   'plan.from-leaders':
     'Each snapshot comes from its Region’s leader. PD’s sizes are before compression, so less may be sent.',
 
   'plan.zones-safe': 'The loss of any one zone stops no Region, before, during or after the change.',
   'plan.zones-as-today': 'The change makes the loss of a zone no worse, but that loss may do harm already.',
   'plan.zone-open': (zone: string, before: number) =>
-    `If ${zone} dies, ${does(before, 'Region', 'stop')} today. During and after the change, it depends on whether the replicas fit.`,
+    `If ${zone} dies, ${pluralWithVerb(before, 'Region', 'stop')} today. During and after the change, it depends on whether the replicas fit.`,
   'plan.zone': (zone: string, before: number, meanwhile: number, after: number) =>
-    `If ${zone} dies, ${does(before, 'Region', 'stop')} today, up to ${num(meanwhile)} during the change, and ${after === 0 ? 'none' : num(after)} after it.`,
+    `If ${zone} dies, ${pluralWithVerb(before, 'Region', 'stop')} today, up to ${num(meanwhile)} during the change, and ${after === 0 ? 'none' : num(after)} after it.`,
   'plan.passing':
     'Replicas are added and removed one at a time, and for a moment half of a Region’s voters are in that zone.',
   'plan.less-isolated': 'The change leaves voters less isolated than they are today.',
 
   'plan.restart-stops': (ids: Ids, vital: Ids) =>
-    `The restart stops ${regions(ids)}, which cannot do without ${stores(vital)}.`,
+    `The restart stops ${regionList(ids)}, which cannot do without ${storeList(vital)}.`,
   'plan.restart-stopped': (ids: Ids) =>
-    `${have(ids)} no leader or no majority today, and a restart does not mend that.`,
+    `${regionsHave(ids)} no leader or no majority today, and a restart does not mend that.`,
   'plan.restart-waits': (ids: Ids) =>
-    `During the restart, writes to ${regions(ids)} wait for a replica that lags. Let it catch up first.`,
+    `During the restart, writes to ${regionList(ids)} wait for a replica that lags. Let it catch up first.`,
   'plan.restart-safe': 'Every Region keeps its majority while any one store is down.',
   'plan.restart-moves': (leaders: number) =>
-    `No replica moves. Each of ${n(leaders, 'leader')} is transferred at least once.`,
+    `No replica moves. Each of ${plural(leaders, 'leader')} is transferred at least once.`,
   'plan.restart-too-long': (ms: number) =>
-    `A store is down for longer than \`max-store-down-time\` (${span(ms)}), so PD starts to replace its replicas.`,
+    `A store is down for longer than \`max-store-down-time\` (${formatSpan(ms)}), so PD starts to replace its replicas.`,
   'plan.restart-time': (count: number, ms: number) =>
-    `The restarts decide: ${n(count, 'store')}, each down for ${span(ms)}, after its leaders have left.`,
+    `The restarts decide: ${plural(count, 'store')}, each down for ${formatSpan(ms)}, after its leaders have left.`,
   'plan.restart-assumed': 'Give your own time as `restart 90s`.',
   'plan.restart-zone': (zone: string, store: number, stop: number) =>
-    `At worst, if ${zone} dies while store ${store} restarts, ${does(stop, 'Region', 'stop')} until the store is back.`,
+    `At worst, if ${zone} dies while store ${store} restarts, ${pluralWithVerb(stop, 'Region', 'stop')} until the store is back.`,
 
   'plan.assumed': 'The plan assumes what the texts do not say.',
   'plan.default-limits': 'Store limits are PD’s default; paste `pd-ctl store limit`.',
   'plan.default-rule': (count: number) =>
-    `The only rule is that of ${n(count, 'voter')}, and TiFlash keeps its learners; paste \`config placement-rules show\`.`,
+    `The only rule is that of ${plural(count, 'voter')}, and TiFlash keeps its learners; paste \`config placement-rules show\`.`,
   'plan.default-isolation': (label: string) =>
     `Replicas are spread by the label \`${label}\`; paste \`config show\`.`,
   'plan.default-size': (count: number, mib: number) =>
-    `${n(count, 'Region')} without a size count as ${size(mib)} each.`,
+    `${plural(count, 'Region')} without a size count as ${formatMib(mib)} each.`,
   'plan.default-used':
     'All files on a disk count as the store’s own; paste `pd-ctl store`, which has `used_size`.',
   'plan.default-disks': 'All disks are alike, so balancing goes by size; paste `pd-ctl store`.',
   'plan.default-weights': 'Every `region_weight` is 1; paste `pd-ctl store`.',
-  'plan.disconnected': (ids: Ids) => `What is Disconnected comes back: ${stores(ids)}.`,
+  'plan.disconnected': (ids: Ids) => `What is Disconnected comes back: ${storeList(ids)}.`,
   'plan.catch-up': 'Replicas that lag catch up.',
 
   'story.rehearsal': (replicas: number, speedup: number) =>
-    `Your planned change${replicas === 0 ? '' : `: PD has ${n(replicas, 'replica')} to move`}. ${speedup === 1 ? 'The run’s clock is your clock.' : `One second here is ${span(speedup * 1_000)} in your cluster.`}`,
+    `Your planned change${replicas === 0 ? '' : `: PD has ${plural(replicas, 'replica')} to move`}. ${speedup === 1 ? 'The run’s clock is your clock.' : `One second here is ${formatSpan(speedup * 1_000)} in your cluster.`}`,
   'run.clock': (speedup: number) =>
     speedup === 1
       ? 'Store limits and snapshots run at their real rates, so the run’s clock is yours.'
-      : `Store limits and snapshots run ${num(speedup)} times faster: one second of the run is ${span(speedup * 1_000)} in your cluster.`,
+      : `Store limits and snapshots run ${num(speedup)} times faster: one second of the run is ${formatSpan(speedup * 1_000)} in your cluster.`,
   'run.only-plan':
     'PD does only what the plan counts: it merges nothing, and balances replicas only after stores are added.',
   'run.no-disks': 'The texts do not give the capacity of every store, so no disk fills in the run.',
   'run.no-used-size': (ids: Ids) =>
-    `The texts give no \`used_size\` for ${stores(ids)}. In the run a replica takes at most the size that PD counts, so your disks may fill sooner or later.`,
+    `The texts give no \`used_size\` for ${storeList(ids)}. In the run a replica takes at most the size that PD counts, so your disks may fill sooner or later.`,
 };

@@ -1,17 +1,17 @@
-import { bytes, num, share, size, span } from './figures.ts';
+import { formatBytes, num, formatShare, formatMib, formatSpan } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { n, regions, stores } from './grammar.ts';
+import { plural, regionList, storeList } from './grammar.ts';
 
 /** English sentences on how PD schedules leaders, hot spots and small Regions, and on what prevents it. */
-export const schedulingWords = {
-  'leaders.evicted': (ids: Ids) => `\`evict-leader-scheduler\` keeps leaders off ${stores(ids)}.`,
+export const schedulingSentences = {
+  'leaders.evicted': (ids: Ids) => `\`evict-leader-scheduler\` keeps leaders off ${storeList(ids)}.`,
   'leaders.remove': (id: number) =>
     `A restart or upgrade often leaves it behind. If so: \`scheduler remove evict-leader-scheduler-${id}\`.`,
   'leaders.no-heir':
     'A Region with all its voters on these stores cannot move its leader, and an upgrade that waits for it hangs.',
   'leaders.evicted-where':
     '`evict-leader-scheduler` runs. Paste `scheduler config evict-leader-scheduler` to see for which stores.',
-  'leaders.granted': (ids: Ids) => `\`grant-leader-scheduler\` pulls leaders to ${stores(ids)}.`,
+  'leaders.granted': (ids: Ids) => `\`grant-leader-scheduler\` pulls leaders to ${storeList(ids)}.`,
   'leaders.no-scheduler': (name: string) => `\`${name}\` does not run. Add it: \`scheduler add ${name}\`.`,
   'leaders.paused': (name: string) => `\`${name}\` is paused or disabled.`,
   'leaders.no-limit': 'PD moves no leaders: `leader-schedule-limit` is 0.',
@@ -24,39 +24,40 @@ export const schedulingWords = {
   'leaders.by-count': (difference: number, tolerance: number) =>
     `The difference is ${num(difference)}, and PD acts above ${num(tolerance)}.`,
   'leaders.by-size': (difference: number, tolerance: number) =>
-    `This PD compares the sizes of what stores lead. The difference is ${size(difference)}, and it acts above ${size(tolerance)}.`,
+    `This PD compares the sizes of what stores lead. The difference is ${formatMib(difference)}, and it acts above ${formatMib(tolerance)}.`,
   'leaders.weights': 'Each figure is divided by the store’s `leader_weight` first.',
   'leaders.young': (id: number, ms: number) =>
-    `Store ${id} started only ${span(ms)} ago: PD evens that out by itself.`,
+    `Store ${id} started only ${formatSpan(ms)} ago: PD evens that out by itself.`,
   'leaders.kept-away': (id: number) =>
     `If that lasts, something keeps leaders off store ${id}. Look for \`evict-leader-scheduler\` in \`scheduler show\`, then for placement rules and \`reject-leader\`.`,
   'leaders.data': (id: number, mib: number, all: number) =>
-    `Store ${id} leads ${size(mib)} of ${size(all)}, in a few large Regions. Moving leaders does not help: split them.`,
+    `Store ${id} leads ${formatMib(mib)} of ${formatMib(all)}, in a few large Regions. Moving leaders does not help: split them.`,
   'hot.store': (id: number, of: string, rate: number, all: number) =>
-    `Store ${id} takes ${share(rate, all)} of the ${of === 'flow' ? 'flow' : `${of}s`} listed: ${bytes(rate)}/s of ${bytes(all)}/s.`,
+    `Store ${id} takes ${formatShare(rate, all)} of the ${of === 'flow' ? 'flow' : `${of}s`} listed: ${formatBytes(rate)}/s of ${formatBytes(all)}/s.`,
   'hot.several': (ids: Ids) =>
-    `${regions(ids)} are hot there. Moving some of them evens it out, which is the job of \`balance-hot-region-scheduler\`.`,
+    `${regionList(ids)} are hot there. Moving some of them evens it out, which is the job of \`balance-hot-region-scheduler\`.`,
   'hot.one': (region: number, id: number, of: string, rate: number, all: number) =>
-    `Region ${region} alone makes ${share(rate, all)} of the ${of === 'flow' ? 'flow' : `${of}s`} of store ${id}: ${bytes(rate)}/s.`,
+    `Region ${region} alone makes ${formatShare(rate, all)} of the ${of === 'flow' ? 'flow' : `${of}s`} of store ${id}: ${formatBytes(rate)}/s.`,
   'hot.split': 'Moving it only moves the load. A split helps, unless the load falls on a single key.',
   'hot.no-limit': 'PD moves no hot Regions: `hot-region-schedule-limit` is 0.',
   'operator.none': 'PD has no operator under way.',
   'operator.timeout': (name: string, ids: Ids, step: string) =>
-    `\`${name}\` timed out for ${regions(ids)}, at the step \`${step}\`.`,
+    `\`${name}\` timed out for ${regionList(ids)}, at the step \`${step}\`.`,
   'operator.given-up': (name: string, ids: Ids, step: string) =>
-    `\`${name}\` was given up for ${regions(ids)}, at the step \`${step}\`.`,
+    `\`${name}\` was given up for ${regionList(ids)}, at the step \`${step}\`.`,
   'operator.running': (name: string, ids: Ids, step: string) =>
-    `\`${name}\` is under way for ${regions(ids)}, at the step \`${step}\`.`,
+    `\`${name}\` is under way for ${regionList(ids)}, at the step \`${step}\`.`,
   'operator.finished': (name: string, ids: Ids, step: string) =>
-    `\`${name}\` has finished for ${regions(ids)}, with the step \`${step}\`.`,
-  'operator.took': (ms: number, count: number) => `${count === 1 ? 'It' : 'The slowest'} took ${span(ms)}.`,
+    `\`${name}\` has finished for ${regionList(ids)}, with the step \`${step}\`.`,
+  'operator.took': (ms: number, count: number) =>
+    `${count === 1 ? 'It' : 'The slowest'} took ${formatSpan(ms)}.`,
   'operator.snapshot': (id: number) =>
     `The snapshot did not arrive on store ${id}. Look at its disk, its snapshots and \`store limit\`.`,
   'operator.keeps': (id: number) => `That keeps store ${id} Offline.`,
   'operator.transfer': (id: number) =>
     `A leader moves in milliseconds. If the list is the same seconds later, store ${id} does not answer.`,
   'merge.operator': (source: number, target: number, moves: number) =>
-    `PD merges Region ${source} into Region ${target}${moves === 0 ? '' : `, and first moves ${n(moves, 'replica')} to the stores of the target`}.`,
+    `PD merges Region ${source} into Region ${target}${moves === 0 ? '' : `, and first moves ${plural(moves, 'replica')} to the stores of the target`}.`,
   'merge.source-ended': (source: number, target: number) =>
     `PD cancelled the operator that merges Region ${source} into Region ${target}, as it also does when a merge succeeds. Paste the lines of Region ${target} for the result.`,
   'merge.log-gap': (region: number) =>
@@ -65,14 +66,14 @@ export const schedulingWords = {
     `That replica has confirmed the log up to index ${matched} of ${last}.`,
   'merge.off': (setting: string) => `PD merges nothing: \`${setting}\` is 0.`,
   'merge.settings': (mib: number, keys: number, crossTable: boolean) =>
-    `The settings allow merges of Regions up to ${size(mib)} and ${n(keys, 'key')}, ${crossTable ? 'across tables too' : 'but not across tables'}.`,
+    `The settings allow merges of Regions up to ${formatMib(mib)} and ${plural(keys, 'key')}, ${crossTable ? 'across tables too' : 'but not across tables'}.`,
   'merge.interval': (ms: number) =>
-    `PD waits ${span(ms)} after a split and after its own start (\`split-merge-interval\`), and leaves hot Regions alone.`,
+    `PD waits ${formatSpan(ms)} after a split and after its own start (\`split-merge-interval\`), and leaves hot Regions alone.`,
   'all.empty': (empty: number, small: number, all: number) =>
-    `Of ${n(all, 'Region')}, ${num(empty)} ${empty === 1 ? 'is' : 'are'} empty, and ${num(small)} more ${small === 1 ? 'is' : 'are'} small enough to merge.`,
+    `Of ${plural(all, 'Region')}, ${num(empty)} ${empty === 1 ? 'is' : 'are'} empty, and ${num(small)} more ${small === 1 ? 'is' : 'are'} small enough to merge.`,
   'merge.stays': (ids: Ids, empty: boolean) =>
-    `${regions(ids)} ${ids.length === 1 ? 'is' : 'are'} ${empty ? 'empty' : 'small'} and not merged.`,
-  'merge.may': (ids: Ids) => `PD may merge ${regions(ids)}.`,
+    `${regionList(ids)} ${ids.length === 1 ? 'is' : 'are'} ${empty ? 'empty' : 'small'} and not merged.`,
+  'merge.may': (ids: Ids) => `PD may merge ${regionList(ids)}.`,
   'merge.into': (source: number, target: number) => `Region ${source} would go into Region ${target}.`,
   'merge.neighbour': 'The reason lies with the neighbour.',
   'why.no-leader': 'PD knows of no leader.',

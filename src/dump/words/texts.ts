@@ -1,10 +1,10 @@
-import { utc } from '../time.ts';
-import { num, size } from './figures.ts';
+import { formatUtc } from '../time.ts';
+import { num, formatMib } from './figures.ts';
 import type { Ids } from './figures.ts';
-import { n, regions, stores } from './grammar.ts';
+import { plural, regionList, storeList } from './grammar.ts';
 
 /** English sentences on what was read, what is missing, and how a simulation differs from the real cluster. */
-export const textWords = {
+export const importSentences = {
   'topic.broken': 'Health now',
   'topic.offline': 'Stores that are leaving',
   'topic.loss': 'If something dies',
@@ -30,11 +30,12 @@ export const textWords = {
     `The outage leaves ${stopped} of ${all} Regions without a majority. Region ${here} here is your Region ${real}.`,
   more: (count: number) => `And ${num(count)} more of this kind.`,
   'read.version': (version: string) => `v${version}`,
-  'read.time': (ms: number) => `as of ${utc(ms)}`,
-  'read.stores': (count: number, whole: boolean) => `${n(count, 'store')}${whole ? '' : ' (maybe not all)'}`,
-  'read.zones': (count: number, label: string) => `${n(count, 'zone')} by the label \`${label}\``,
+  'read.time': (ms: number) => `as of ${formatUtc(ms)}`,
+  'read.stores': (count: number, whole: boolean) =>
+    `${plural(count, 'store')}${whole ? '' : ' (maybe not all)'}`,
+  'read.zones': (count: number, label: string) => `${plural(count, 'zone')} by the label \`${label}\``,
   'read.regions': (count: number, whole: boolean) =>
-    `${n(count, 'Region')}${whole ? '' : ' (a part of the cluster)'}`,
+    `${plural(count, 'Region')}${whole ? '' : ' (a part of the cluster)'}`,
   'read.nothing': (name: string) =>
     `${name}: nothing recognised; expected output of pd-ctl, tiup, cdc cli or SQL, a topology, log lines, or an await-tree. Begin with \`pd-ctl store\`.`,
   'read.unreached': (name: string) =>
@@ -43,28 +44,28 @@ export const textWords = {
   'read.cut': (name: string, line: number) =>
     `${name}: cut or damaged in line ${line}; only complete entries are read.`,
   'read.uneven': (name: string, line: number, cells: number, columns: number) =>
-    `${name}: cut or damaged in line ${line}, which has ${n(cells, 'cell')} where the header has ${columns}; only complete rows are read.`,
+    `${name}: cut or damaged in line ${line}, which has ${plural(cells, 'cell')} where the header has ${columns}; only complete rows are read.`,
   'read.no-rows': (name: string, line: number) => `${name}: line ${line}: a header without rows.`,
   'read.empty': (name: string) => `${name}: an empty list; what it means depends on the command above it.`,
   'read.some-regions': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of ${n(count, 'Region')} read.`,
+    `${name}: ${num(read)} of ${plural(count, 'Region')} read.`,
   'read.some-stores': (name: string, read: number, count: number) =>
-    `${name}: ${num(read)} of ${n(count, 'store')} read.`,
+    `${name}: ${num(read)} of ${plural(count, 'store')} read.`,
   'read.expected': (name: string, path: string, expected: string, got: string) =>
     `${name}: ${path}: expected ${expected}, got ${got}`,
-  'read.too-large': (name: string, mib: number) => `${name}: too large; at most ${size(mib)} are read.`,
+  'read.too-large': (name: string, mib: number) => `${name}: too large; at most ${formatMib(mib)} are read.`,
   'read.unreadable': (name: string) => `${name}: cannot be read; expected a file of text.`,
   'missing.answer':
     'These texts answer no question yet. Paste whole answers, or log lines such as `slow region`, `slow table` and `operator timeout`.',
   'missing.store': 'Which stores live, and in which zones: paste all of `pd-ctl store`.',
   'missing.region': 'What holds for the whole cluster, Region by Region: paste all of `pd-ctl region`.',
   'missing.config': (replicas: number, mib: number) =>
-    `PD’s settings: paste \`config show\`. Until then Raftide assumes ${replicas === 0 ? '' : `${n(replicas, 'replica')} and `}merges up to ${size(mib)}.`,
+    `PD’s settings: paste \`config show\`. Until then Raftide assumes ${replicas === 0 ? '' : `${plural(replicas, 'replica')} and `}merges up to ${formatMib(mib)}.`,
   'missing.scheduler': 'Which schedulers run: paste all of `scheduler show`.',
   'missing.zones': (labels: string) =>
     `Where the stores stand: ${labels === '' ? 'they carry no labels' : `choose the label that names a zone (${labels})`}.`,
   'missing.label': (ids: Ids, label: string) =>
-    `The zone of ${stores(ids)}: the label \`${label}\` is missing there. No zone’s outage counts such a store.`,
+    `The zone of ${storeList(ids)}: the label \`${label}\` is missing there. No zone’s outage counts such a store.`,
   'missing.time':
     'How far a changefeed lags: its answer carries no time. Add a log line or `pd-ctl store` of the same moment.',
   'missing.rules': (hasRules: boolean, hasMembers: boolean) =>
@@ -82,15 +83,15 @@ export const textWords = {
   'run.renamed': (pairs: string) => `Zones get new names: ${pairs}.`,
   'run.one-zone': (count: number, max: number) =>
     `The map draws at most ${max} zones, not ${count}: all stores stand in one.`,
-  'run.left-out': (tombstones: number) => `Left out: ${n(tombstones, 'tombstone')}.`,
-  'run.dead': (ids: Ids) => `Dead from the start, as in the dump: ${stores(ids)}.`,
+  'run.left-out': (tombstones: number) => `Left out: ${plural(tombstones, 'tombstone')}.`,
+  'run.dead': (ids: Ids) => `Dead from the start, as in the dump: ${storeList(ids)}.`,
   'run.removed': (ids: Ids) =>
-    `Voters are left on ${stores(ids)}, which PD has removed. They count in their majorities and never answer.`,
-  'run.offline': (ids: Ids) => `PD goes on emptying ${stores(ids)}.`,
+    `Voters are left on ${storeList(ids)}, which PD has removed. They count in their majorities and never answer.`,
+  'run.offline': (ids: Ids) => `PD goes on emptying ${storeList(ids)}.`,
   'run.recovers': (ids: Ids) =>
-    `${regions(ids)} will recover in the simulation: a dump does not say why a leader is missing, a replica lags or a change hangs.`,
+    `${regionList(ids)} will recover in the simulation: a dump does not say why a leader is missing, a replica lags or a change hangs.`,
   'run.reduced': (all: number, kept: number, alone: number, each: number) =>
-    `${n(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${n(alone, 'Region')}.`}`,
+    `${plural(all, 'Region')} become ${num(kept)}. Up to ${each} neighbours are joined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept apart as endangered or busy: ${plural(alone, 'Region')}.`}`,
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the borders of tables stay.',
   'run.even-load': 'The dump reports no flow: load falls evenly on the Regions.',
   'run.assumed': (isPdKnown: boolean) =>

@@ -13,28 +13,28 @@ import type {
 } from '../../systems/ticdc/msg.ts';
 import { captureActor, captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { infoOfChangefeed, ownerRow, stateOfChangefeed } from '../servers/changefeeds.ts';
-import type { Situation } from './handler.ts';
-import { resumesAt, targetAfter, withTarget } from './new-target.ts';
+import type { ActionSituation } from './handler.ts';
+import { resumeTsOf, targetAfterUpdate, withSchemaCopy } from './new-target.ts';
 import { ORDER_BYTES } from './orders.ts';
-import type { Plan, Status } from './plan.ts';
+import type { OrderPlan, OrderStatus } from './plan.ts';
 import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
 
 /** The plans for requests that `cdc cli` sends to the capture cluster: how each is sent, and how its effect is detected. */
 export const CAPTURE_PLANS = {
   /** `jobs` is the number of schema changes that had been submitted when the order was given. */
   create: (spec: ChangefeedSpec, jobs: number) =>
-    withTarget(
+    withSchemaCopy(
       creation(spec),
       () => spec,
       jobs,
       () => spec.startTs,
     ),
   update: (changefeed: ChangefeedId, change: UpdateChangefeed['change'], jobs: number) =>
-    withTarget(
+    withSchemaCopy(
       update(changefeed, change),
-      (world) => targetAfter(changefeed, change, world),
+      (world) => targetAfterUpdate(changefeed, change, world),
       jobs,
-      (world) => resumesAt(changefeed, world),
+      (world) => resumeTsOf(changefeed, world),
     ),
   ...{ begin, pause, resume, remove, move, drain },
 };
@@ -43,7 +43,7 @@ export const CAPTURE_PLANS = {
  * Creates a changefeed that the document declares. Orders given before its start time wait for the creation, so the creation must not wait
  * for them.
  */
-function begin(spec: ChangefeedSpec): Plan {
+function begin(spec: ChangefeedSpec): OrderPlan {
   const plan = creation(spec);
   return {
     ...{ ...plan, subject: `creation/${spec.id}` },
@@ -52,7 +52,7 @@ function begin(spec: ChangefeedSpec): Plan {
 }
 
 /** Creates a changefeed. Any live capture can take the request and write the changefeed to etcd. */
-function creation(spec: ChangefeedSpec): Plan {
+function creation(spec: ChangefeedSpec): OrderPlan {
   const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ORDER_BYTES, spec };
   const { id } = spec;
   return {
@@ -71,7 +71,7 @@ function creation(spec: ChangefeedSpec): Plan {
   };
 }
 
-function pause(changefeed: ChangefeedId): Plan {
+function pause(changefeed: ChangefeedId): OrderPlan {
   return toOwner(
     setting(changefeed, 'stopped'),
     (world) => stateOfChangefeed(changefeed, world) === 'stopped',
@@ -79,7 +79,7 @@ function pause(changefeed: ChangefeedId): Plan {
 }
 
 /** A resumed changefeed may fail again at once, so its state alone does not show that the resume took effect. */
-function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): Plan {
+function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): OrderPlan {
   const message = { ...setting(changefeed, 'normal'), ...(checkpoint === undefined ? {} : { checkpoint }) };
   const runs = (world: World) => !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
   return {
@@ -91,7 +91,7 @@ function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint'
   };
 }
 
-function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): Plan {
+function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): OrderPlan {
   const message: UpdateChangefeed = {
     kind: 'ticdc.update-changefeed',
     bytes: ORDER_BYTES,
@@ -108,7 +108,7 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): P
  * A removal is done only when no running capture knows the changefeed's name, so that a new changefeed of that name cannot be mistaken for
  * the old.
  */
-function remove(changefeed: ChangefeedId): Plan {
+function remove(changefeed: ChangefeedId): OrderPlan {
   const message = setting(changefeed, 'removed');
   return {
     ...{ subject: subjectOf(changefeed), repeats: true },
@@ -133,7 +133,7 @@ function remove(changefeed: ChangefeedId): Plan {
 }
 
 /** Moves the span that contains `key`. The span is looked up on every attempt, because a schema change or an update may replace it. */
-function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan {
+function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): OrderPlan {
   return {
     ...{ subject: `span/${changefeed}/${key}`, replaces: true, repeats: true },
     send({ world }) {
@@ -149,7 +149,7 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan
       const { capture } = captureActor(world.process(toProcess)).status().capture;
       if (spanAt(changefeed, key, world)?.primary === capture) return 'done';
       const fails =
-        whyGone(changefeed, at) ?? whyNoSpan(changefeed, key, at) ?? whyTakesNone(toProcess, world);
+        whyGone(changefeed, at) ?? whyNoSpan(changefeed, key, at) ?? whyTakesNoSpans(toProcess, world);
       return fails === null ? { waits: whyNoOwner(world, changefeed) ?? NOT_YET } : { fails };
     },
   };
@@ -159,7 +159,7 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan
  * Drains a capture. `isOwner` is true if a document drains the owner, which TiCDC refuses: the capture then stays the owner, and gives its
  * spans away.
  */
-function drain(process: ProcessId, isOwner: boolean): Plan {
+function drain(process: ProcessId, isOwner: boolean): OrderPlan {
   const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process };
   return {
     ...{ subject: `drain/${process}`, replaces: true, repeats: true },
@@ -180,9 +180,9 @@ function drain(process: ProcessId, isOwner: boolean): Plan {
  * Returns a changefeed's info and state as they will be once all open orders are carried out. `state` is '' until the changefeed has a
  * state.
  */
-export function expected(
+export function expectedChangefeed(
   changefeed: ChangefeedId,
-  { world, standing }: Situation,
+  { world, standing }: ActionSituation,
 ): { readonly info: ChangefeedSpec | null; readonly state: string } {
   let info = infoOfChangefeed(changefeed, world);
   let state = stateOfChangefeed(changefeed, world);
@@ -195,19 +195,23 @@ export function expected(
   return { info, state };
 }
 
-export function hasChangefeedOrders({ standing }: Situation): boolean {
+export function hasChangefeedOrders({ standing }: ActionSituation): boolean {
   return standing.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
 }
 
 /** Why the changefeed has no span at `key`; null if it has one, or if the owner has not listed the spans yet. */
-export function whyNoSpan(changefeed: ChangefeedId, key: string, at: Situation): RefusalStatement | null {
-  const { state } = expected(changefeed, at);
+export function whyNoSpan(
+  changefeed: ChangefeedId,
+  key: string,
+  at: ActionSituation,
+): RefusalStatement | null {
+  const { state } = expectedChangefeed(changefeed, at);
   if (['stopped', 'failed', 'finished'].includes(state)) return ['no.spans-in-state', changefeed, state];
   const hasSpans = (ownerRow(changefeed, at.world)?.spans.length ?? 0) > 0;
   return hasSpans && spanAt(changefeed, key, at.world) === undefined ? ['no.span', changefeed, key] : null;
 }
 
-export function whyTakesNone(process: ProcessId, world: World): RefusalStatement | null {
+export function whyTakesNoSpans(process: ProcessId, world: World): RefusalStatement | null {
   const capture = world.process(process);
   if (capture.health === 'down') return whyDown(process, world);
   return captureActor(capture).isDrained ? ['no.capture-drained', process] : null;
@@ -229,12 +233,12 @@ function setting(changefeed: ChangefeedId, to: SetChangefeed['to']): SetChangefe
   return { kind: 'ticdc.set-changefeed', bytes: ORDER_BYTES, changefeed, to };
 }
 
-function toOwner(message: SetChangefeed | UpdateChangefeed, isDone: (world: World) => boolean): Plan {
+function toOwner(message: SetChangefeed | UpdateChangefeed, isDone: (world: World) => boolean): OrderPlan {
   const { changefeed } = message;
   return {
     ...{ subject: subjectOf(changefeed), repeats: true },
     send: ({ world }) => tellOwner(message, world),
-    look(at): Status {
+    look(at): OrderStatus {
       if (isDone(at.world)) return 'done';
       const fails = whyGone(changefeed, at);
       return fails === null ? { waits: whyNoOwner(at.world, changefeed) ?? NOT_YET } : { fails };
@@ -242,7 +246,7 @@ function toOwner(message: SetChangefeed | UpdateChangefeed, isDone: (world: Worl
   };
 }
 
-function whyGone(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
+function whyGone(changefeed: ChangefeedId, { world, standing }: ActionSituation): RefusalStatement | null {
   const exists = standing.changefeeds.has(changefeed) || infoOfChangefeed(changefeed, world) !== null;
   return exists ? null : ['no.changefeed', changefeed];
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { engineOf, storyOf, told } from '../testing.ts';
+import { engineOf, storyOf, refusalText } from '../testing.ts';
 
 const S = 1_000_000;
 
@@ -25,13 +25,15 @@ test('a stopped changefeed gets another sink and goes on there from its checkpoi
   };
   const update = typed('updateChangefeed changefeed=cf-1 sink=mysql://mysql-1/');
   engine.advance(3 * S);
-  expect(told(engine.impossible(update))).toBe('cf-1 is not stopped');
+  expect(refusalText(engine.impossible(update))).toBe('cf-1 is not stopped');
   expect(engine.act(typed('pauseChangefeed changefeed=cf-1')).ok).toBe(true);
   engine.advance(4 * S);
-  expect(told(engine.impossible(typed('updateChangefeed changefeed=cf-1')))).toBe('specify what to change');
-  expect(told(engine.impossible(typed('updateChangefeed changefeed=cf-1 sink=mysql://kafka-1/')))).toBe(
-    'kafka-1 is a message queue',
+  expect(refusalText(engine.impossible(typed('updateChangefeed changefeed=cf-1')))).toBe(
+    'specify what to change',
   );
+  expect(
+    refusalText(engine.impossible(typed('updateChangefeed changefeed=cf-1 sink=mysql://kafka-1/'))),
+  ).toBe('kafka-1 is a message queue');
   expect(engine.act(update).ok).toBe(true);
   engine.advance(5 * S);
   expect(engine.act(typed('resumeChangefeed changefeed=cf-1')).ok).toBe(true);
@@ -53,7 +55,7 @@ test('a changefeed ends when everything up to its target ts has arrived, and not
   let newest = 0;
   engine.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed')
-      reasons.push(`${event.state}: ${put(event.reason, english)}`);
+      reasons.push(`${event.state}: ${formatStatement(event.reason, english)}`);
     if (event.kind === 'queue.appended') newest = Math.max(newest, ...event.tss);
   };
   engine.advance(20 * S);
@@ -70,5 +72,5 @@ test('a changefeed ends when everything up to its target ts has arrived, and not
 test('whole tables are not divided', () => {
   const engine = engineOf(storyOf('sql-sink'), false);
   engine.advance(2 * S);
-  expect(told(engine.impossible(typed('splitSpans changefeed=cf-1')))).toContain('needs whole tables');
+  expect(refusalText(engine.impossible(typed('splitSpans changefeed=cf-1')))).toContain('needs whole tables');
 });

@@ -3,7 +3,7 @@ import type { ActionOf } from '../../model/command.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import { serverKind } from '../../model/servers.ts';
 import { DEFAULT_SINK, parseSinkUri, sameDownstream, serverOf, sinkTraits } from '../../model/sink-uri.ts';
@@ -19,16 +19,16 @@ import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pdTimeUs } from '../run/watch.ts';
 import { Builder } from '../servers/builder.ts';
-import { captures, cdcOwner, joinCapture, nextCapture } from '../servers/captures.ts';
+import { captures, cdcOwner, joinCapture, nextCaptureId } from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { toolsOf } from '../recovery/index.ts';
 import { zoneIds } from '../servers/zones.ts';
-import { expected, whyNoSpan, whyTakesNone } from './capture-orders.ts';
+import { expectedChangefeed, whyNoSpan, whyTakesNoSpans } from './capture-orders.ts';
 import { filterField, whyNoFilter } from './filters.ts';
-import type { Handlers, Situation } from './handler.ts';
-import { dumpTs } from './new-target.ts';
-import type { Target } from './new-target.ts';
+import type { Handlers, ActionSituation } from './handler.ts';
+import { schemaCopyTs } from './new-target.ts';
+import type { SinkAndFilter } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 
 /** Handlers of the actions on changefeeds and captures. An action is validated against the state that earlier open orders will produce. */
@@ -67,7 +67,7 @@ export const CHANGEFEED_HANDLERS = {
   pauseChangefeed: {
     whyNot: ({ changefeed }, at) =>
       whyNoChangefeed(changefeed, at) ??
-      (expected(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
+      (expectedChangefeed(changefeed, at).state === 'stopped' ? ['no.changefeed-running', changefeed] : null),
     perform: ({ changefeed }, { give }) => give(['pause', changefeed]),
   },
   resumeChangefeed: {
@@ -77,7 +77,7 @@ export const CHANGEFEED_HANDLERS = {
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
       if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
-      return hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
+      return hasSyncpointsOrRedo(infoOfChangefeed(changefeed, at.world) ?? {})
         ? ['no.overwrite', changefeed]
         : null;
     },
@@ -106,7 +106,7 @@ export const CHANGEFEED_HANDLERS = {
       // A redo log or syncpoints would continue, although the downstream cluster that they are for would get no more writes.
       if (
         !sameDownstream(sink, sinkOfChangefeed(changefeed, at.world)) &&
-        hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
+        hasSyncpointsOrRedo(infoOfChangefeed(changefeed, at.world) ?? {})
       )
         return ['no.redo-elsewhere'];
       return whyNoSink(sink, at.scenario, at.world);
@@ -134,7 +134,7 @@ export const CHANGEFEED_HANDLERS = {
     },
     perform: ({ changefeed, by, key }, on) => {
       const { world } = on;
-      const before = expected(changefeed, on).info?.splitKeys ?? [];
+      const before = expectedChangefeed(changefeed, on).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
       on.give(['update', changefeed, { splitKeys }, 0]);
     },
@@ -144,7 +144,7 @@ export const CHANGEFEED_HANDLERS = {
       whyNoTarget(to, at.world, changefeed) ??
       whyNoChangefeed(changefeed, at) ??
       whyNoSpan(changefeed, key, at),
-    whyNotAnew: ({ to }, { world }) => whyTakesNone(to, world),
+    whyNotAnew: ({ to }, { world }) => whyTakesNoSpans(to, world),
     perform: ({ changefeed, key, to }, { give }) => give(['move', changefeed, key, to]),
   },
   drainCapture: {
@@ -152,7 +152,7 @@ export const CHANGEFEED_HANDLERS = {
       whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
     // TiCDC also refuses to drain the owner (tiflow: cdc/api/v1/api.go).
     whyNotAnew: ({ process }, { world }) =>
-      cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNone(process, world),
+      cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNoSpans(process, world),
     perform: ({ process }, { world, give }) => give(['drain', process, cdcOwner(world) === process]),
   },
   addCapture: {
@@ -160,24 +160,24 @@ export const CHANGEFEED_HANDLERS = {
       const { length } = captures(world);
       // A cluster that started without captures has no etcd for a new capture to join.
       if (length === 0) return ['no.captures'];
-      if (standing.lost) return ['no.upstream', nextCapture(world)];
+      if (standing.lost) return ['no.upstream', nextCaptureId(world)];
       return (
         whyNoZone(zone, zoneIds(scenario, world)) ??
         (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
       );
     },
     perform: ({ az: zone }, { scenario, world }) => joinCapture(zone, new Builder(scenario, world)),
-    says: ({ az: zone }, world) => ['do.add-named-capture', nextCapture(world), zone],
+    says: ({ az: zone }, world) => ['do.add-named-capture', nextCaptureId(world), zone],
   },
 } satisfies Partial<Handlers>;
 
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
-  target: Target,
-  at: Situation,
+  target: SinkAndFilter,
+  at: ActionSituation,
 ): Ts | 'now' | 'beginning' {
   const { standing } = at;
-  if (startTs === 'now') return dumpTs(target, at) ?? startTs;
+  if (startTs === 'now') return schemaCopyTs(target, at) ?? startTs;
   if (startTs === 'beginning') return startTs;
   return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }
@@ -194,7 +194,7 @@ function isFuture(moment: number | WireTs, world: World): boolean {
 function whyNoStart(
   startTs: ActionOf['createChangefeed']['startTs'],
   targetTs: number | WireTs | undefined,
-  { world, standing }: Situation,
+  { world, standing }: ActionSituation,
 ): RefusalStatement | null {
   if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
   if (startTs === undefined || startTs === 'now' || startTs === 'beginning' || startTs === 'backup')
@@ -203,7 +203,10 @@ function whyNoStart(
   return targetTs !== undefined && tsOf(targetTs) <= tsOf(startTs) ? ['no.target-before-start'] : null;
 }
 
-function whyNoChangefeed(changefeed: ChangefeedId, { world, standing }: Situation): RefusalStatement | null {
+function whyNoChangefeed(
+  changefeed: ChangefeedId,
+  { world, standing }: ActionSituation,
+): RefusalStatement | null {
   return (
     whyNoCapture(world, changefeed) ??
     (standing.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed])
@@ -231,8 +234,8 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverKind(kind).name}`];
 }
 
-function hasStopped(changefeed: ChangefeedId, at: Situation): boolean {
-  const { state } = expected(changefeed, at);
+function hasStopped(changefeed: ChangefeedId, at: ActionSituation): boolean {
+  const { state } = expectedChangefeed(changefeed, at);
   return state === 'stopped' || state === 'failed';
 }
 

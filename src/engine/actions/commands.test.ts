@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { createEngine } from '../index.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT, storyOf, told } from '../testing.ts';
+import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY, storyOf, refusalText } from '../testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -42,12 +42,15 @@ test('a document that carries the clicks of a live run replays it exactly', () =
 });
 
 test('what is done in the past begins a new future and drops the commands of the old one', () => {
-  const engine = engineAt(SHORT, 3 * S);
+  const engine = engineAt(SHORT_STORY, 3 * S);
   const before = engine.fingerprint;
   engine.seek(2 * S);
   expect(engine.act({ do: 'kill', process: 'store-3' }).ok).toBe(true);
   expect(engine.newest).toBe(2 * S);
-  expect(engine.doc.commands).toEqual([SHORT.commands[0], { at: 2 * S, do: 'kill', process: 'store-3' }]);
+  expect(engine.doc.commands).toEqual([
+    SHORT_STORY.commands[0],
+    { at: 2 * S, do: 'kill', process: 'store-3' },
+  ]);
   engine.advance(3 * S);
   expect(engine.fingerprint).not.toBe(before);
   expect(engine.frame().stores.find((store) => store.id === 3)?.health).toBe('down');
@@ -57,9 +60,9 @@ test('what is done in the past begins a new future and drops the commands of the
 });
 
 test('acting at the newest moment keeps what the story still wants to do', () => {
-  const engine = engineAt(SHORT, S);
+  const engine = engineAt(SHORT_STORY, S);
   expect(engine.act({ do: 'get', key: 'a' }).ok).toBe(true);
-  expect(engine.doc.commands).toEqual([{ at: S, do: 'get', key: 'a' }, ...SHORT.commands]);
+  expect(engine.doc.commands).toEqual([{ at: S, do: 'get', key: 'a' }, ...SHORT_STORY.commands]);
   engine.advance(2 * S);
   expect(engine.report().operations.transfers).toBe(1);
 });
@@ -108,14 +111,14 @@ test('an impossible action is refused with the reason, and nothing happens', () 
   for (const [action, reason] of reasons) {
     const result = engine.act(action);
     expect(result.ok).toBe(false);
-    if (!result.ok) expect(told(result.error)).toMatch(reason);
-    expect(told(engine.impossible(action))).toMatch(reason);
+    if (!result.ok) expect(refusalText(result.error)).toMatch(reason);
+    expect(refusalText(engine.impossible(action))).toMatch(reason);
   }
   expect(engine.fingerprint).toBe(before.print);
   expect(engine.doc.commands).toBe(before.commands);
   expect(engine.act({ do: 'kill', process: 'pd-1' }).ok).toBe(true);
-  expect(told(engine.impossible({ do: 'splitRegion', region: 1 }))).toMatch(/PD has no leader/);
-  expect(told(engine.impossible({ do: 'kill', process: 'pd-1' }))).toMatch(/already down/);
+  expect(refusalText(engine.impossible({ do: 'splitRegion', region: 1 }))).toMatch(/PD has no leader/);
+  expect(refusalText(engine.impossible({ do: 'kill', process: 'pd-1' }))).toMatch(/already down/);
 });
 
 test('an impossible command of a document is traced as refused and listed', () => {

@@ -11,7 +11,7 @@ import { demandRecovery } from '../liveness/index.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
-import { rollBackOpen } from './txn.ts';
+import { rollBackOpenTxns } from './txn.ts';
 import { isEndless } from '../../scenario/workloads/traits.ts';
 
 /** Handlers that begin and heal the faults of the catalogue. The kernel combines the effects of the active faults. */
@@ -61,7 +61,7 @@ export const FAULT_HANDLERS = {
     whyNot: (_, { scenario, standing }) =>
       standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
     perform: (_, on) => {
-      rollBackOpen(on);
+      rollBackOpenTxns(on);
       demandRecovery(on);
     },
   },

@@ -1,9 +1,9 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import { splitRules } from '../../model/table-filter.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
-import type { Situation } from './handler.ts';
+import type { ActionSituation } from './handler.ts';
 
 /** Converts the `filter` parameter of an action to the `filter` field of a changefeed. */
 export function filterField(text: string | undefined): { readonly filter?: readonly string[] } {
@@ -13,13 +13,13 @@ export function filterField(text: string | undefined): { readonly filter?: reado
 export function whyNoFilter(
   changefeed: ChangefeedId,
   text: string | undefined,
-  { scenario: { cluster }, world, standing }: Situation,
+  { scenario: { cluster }, world, standing }: ActionSituation,
 ): RefusalStatement | null {
   if (text === undefined) return null;
   if (cluster.tables === undefined) return ['no.filter-tables'];
   if (!standing.changefeeds.has(changefeed)) return null;
   const isReadByViews = cluster.streaming?.some((each) => each.changefeed === changefeed) === true;
-  return isReadByViews || hasPrecautions(infoOfChangefeed(changefeed, world) ?? {})
+  return isReadByViews || hasSyncpointsOrRedo(infoOfChangefeed(changefeed, world) ?? {})
     ? ['no.filter-fixed', changefeed]
     : null;
 }

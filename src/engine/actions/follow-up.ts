@@ -3,13 +3,13 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
-import type { Situation, Stage } from './handler.ts';
-import type { Status } from './plan.ts';
+import type { ActionSituation, ActionContext } from './handler.ts';
+import type { OrderStatus } from './plan.ts';
 import { planOf } from './plans.ts';
 import type { Order } from './plans.ts';
 
 /** The origin of an order. `command` is an index into the document's commands, or null if the run gave the order by itself. */
-export interface Giver {
+export interface OrderOrigin {
   readonly command: number | null;
   readonly at: SimTime;
   readonly says: ActionStatement;
@@ -18,14 +18,14 @@ export interface Giver {
 export interface OpenOrder {
   readonly order: Order;
   readonly subject: string | null;
-  readonly giver: Giver;
+  readonly giver: OrderOrigin;
   /** When the order was first sent; null while it waits for an earlier order on the same subject. */
   readonly sentAt: SimTime | null;
   readonly nextAt: SimTime;
-  readonly heard: Status | null;
+  readonly heard: OrderStatus | null;
 }
 
-export interface Unfinished extends Giver {
+export interface UnfinishedOrder extends OrderOrigin {
   readonly order: Order;
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
@@ -43,10 +43,10 @@ const LOOK_EVERY_US = 100 * US_PER_MS;
  *
  * The lists are replaced, never mutated, so that clones can share them.
  */
-export class FollowUp {
+export class OrderTracker {
   constructor(
     private openNow: readonly OpenOrder[] = [],
-    private failed: readonly Unfinished[] = [],
+    private failed: readonly UnfinishedOrder[] = [],
   ) {}
 
   /** The orders that have neither finished nor failed, oldest first. */
@@ -63,7 +63,7 @@ export class FollowUp {
   }
 
   /** Adds an order, and sends it unless an earlier order on its subject is open. Call inside `world.external`. */
-  give(order: Order, giver: Giver, on: Stage): void {
+  give(order: Order, giver: OrderOrigin, on: ActionContext): void {
     const { subject = null, replaces = false } = planOf(order);
     const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
     if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
@@ -88,7 +88,7 @@ export class FollowUp {
   }
 
   /** Checks one order that is due, and repeats, completes or fails it. Returns false if no order is due. */
-  lookAfterNext(on: Stage): boolean {
+  lookAfterNext(on: ActionContext): boolean {
     const { world } = on;
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
     if (due === undefined) return false;
@@ -110,8 +110,8 @@ export class FollowUp {
   }
 
   /** Returns the orders that failed or still wait. An order queued behind another on its subject reports that order's reason. */
-  unfinished(at: Situation): Unfinished[] {
-    const waiting = this.openNow.flatMap((open): Unfinished[] => {
+  unfinished(at: ActionSituation): UnfinishedOrder[] {
+    const waiting = this.openNow.flatMap((open): UnfinishedOrder[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
       const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
       if (status === 'done')
@@ -130,12 +130,12 @@ export class FollowUp {
     return [...this.failed, ...waiting].sort((a, b) => a.at - b.at);
   }
 
-  clone(): FollowUp {
-    return new FollowUp(this.openNow, this.failed);
+  clone(): OrderTracker {
+    return new OrderTracker(this.openNow, this.failed);
   }
 
   /** Marks the order as sent before sending it, because a server may answer during the call. */
-  private send(open: OpenOrder, on: Stage): void {
+  private send(open: OpenOrder, on: ActionContext): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
     planOf(open.order).send(on, open.sentAt === null);
@@ -150,7 +150,7 @@ export class FollowUp {
  * Returns an order's status. Success seen in the cluster's state overrides a traced failure: PD may cancel an operator whose last step then
  * succeeds.
  */
-function statusOf({ order, sentAt, heard }: OpenOrder, at: Situation): Status {
+function statusOf({ order, sentAt, heard }: OpenOrder, at: ActionSituation): OrderStatus {
   if (heard === 'done') return heard;
   const seen = planOf(order).look(at, at.world.now - (sentAt ?? at.world.now));
   return seen === 'done' ? seen : (heard ?? seen);

@@ -6,13 +6,13 @@ import { serverKind } from '../../model/servers.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { ETCD } from '../servers/members.ts';
-import { etcdInside, pdMembers } from '../servers/pd.ts';
+import { embeddedEtcd, pdMembers } from '../servers/pd.ts';
 
 /**
  * Explains why a fault would have no effect, and on which processes it would have one; null for any other action. Such a fault is refused
  * when a user gives it. In a document it is carried out and mentioned in the report, because saved links have such faults and must replay.
  */
-export function futile(action: Action, world: World): RefusalStatement | null {
+export function whyFaultIsFutile(action: Action, world: World): RefusalStatement | null {
   if (action.do !== 'fault') return null;
   const kind = findFault(action.fault);
   const params = kind.ok ? kind.value.check(action.with) : kind;
@@ -45,5 +45,5 @@ function whyIdle(effect: Effect, world: World): RefusalStatement | null {
 /** True if `process` is one of several PD members, and their etcd is a separate process. */
 function savesInEtcd(process: ProcessId, world: World): boolean {
   const members = pdMembers(world);
-  return members.length > 1 && members.includes(process) && etcdInside(world, process) === null;
+  return members.length > 1 && members.includes(process) && embeddedEtcd(world, process) === null;
 }

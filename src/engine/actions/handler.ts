@@ -8,11 +8,11 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
-import type { FollowUp } from './follow-up.ts';
+import type { OrderTracker } from './follow-up.ts';
 import type { Order } from './plans.ts';
 import type { RollingRestart } from './rolling-restart.ts';
-import type { DdlJob, DoneJob } from '../../model/catalogue.ts';
-import type { Demand } from '../liveness/index.ts';
+import type { DdlJob, CommittedDdlJob } from '../../model/catalogue.ts';
+import type { RecoveryDemand } from '../liveness/index.ts';
 
 /** A fault that has begun and is not yet healed. */
 export interface ActiveFault {
@@ -23,7 +23,7 @@ export interface ActiveFault {
 }
 
 /** The state that the commands so far have produced: active faults, existing changefeeds, open orders and so on. */
-export interface Standing {
+export interface CommandState {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
@@ -31,11 +31,11 @@ export interface Standing {
   /** The tables as they will be once every submitted schema change is done. */
   schema: Schema;
   /** The schema changes so far, each with its commit ts once it is done. */
-  jobs: readonly (DdlJob | DoneJob)[];
+  jobs: readonly (DdlJob | CommittedDdlJob)[];
   /** The named transactions begun so far. `isEnded` is true once a commit or rollback was sent. */
   txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
   /** The orders that have not taken effect. */
-  readonly orders: FollowUp;
+  readonly orders: OrderTracker;
   /** The rolling restart in progress; null if there is none. */
   rolling: RollingRestart | null;
   /** True once the upstream cluster is permanently lost. */
@@ -43,21 +43,21 @@ export interface Standing {
   /** The state of disaster recovery; null until the first backup, recovery or switchover. */
   failover: Failover | null;
   /** The pending `expectRecovery` check; null unless one awaits its verdict. */
-  demand: Demand | null;
+  demand: RecoveryDemand | null;
   /** True once `continueRun` has been carried out. */
   isContinued: boolean;
 }
 
 /** The read-only state that decides whether an action is possible. */
-export interface Situation {
+export interface ActionSituation {
   readonly scenario: ScenarioDoc;
   readonly world: World;
-  readonly standing: Readonly<Standing>;
+  readonly standing: Readonly<CommandState>;
 }
 
 /** The state that an action may change, and the means to give orders to servers. */
-export interface Stage extends Situation {
-  readonly standing: Standing;
+export interface ActionContext extends ActionSituation {
+  readonly standing: CommandState;
   /** Tracks what the run still expects. The run is drained only when every expected changefeed has caught up. */
   readonly progress: {
     expectChangefeed(id: ChangefeedId): void;
@@ -75,14 +75,14 @@ export interface Stage extends Situation {
 /** Validates and performs one kind of action. The action's syntax and description are declared in `src/model/actions/`. */
 export interface Handler<K extends ActionKind> {
   /** Why the action cannot be carried out now; null if it can. */
-  readonly whyNot: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
+  readonly whyNot: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
   /**
    * Why a user may not give this action now, although a document may contain it: saved links have such actions, and must replay. The report
    * mentions the reason.
    */
-  readonly whyNotAnew?: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
+  readonly whyNotAnew?: (action: ActionOf[K], at: ActionSituation) => RefusalStatement | null;
   /** Does what an operator of the real system would do. Call only if `whyNot` returned null, and inside `world.external`. */
-  readonly perform: (action: ActionOf[K], on: Stage) => void;
+  readonly perform: (action: ActionOf[K], on: ActionContext) => void;
   /** Describes a valid action, with names looked up in `world`. Omitted if the action's own fields are enough. */
   readonly says?: (action: ActionOf[K], world: World) => ActionStatement;
 }

@@ -1,5 +1,5 @@
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
-import { statementOf } from '../../model/actions/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import type { ActionStatement } from '../../model/actions/index.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
@@ -10,7 +10,7 @@ import { CHANGEFEED_HANDLERS } from './changefeeds.ts';
 import { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover } from '../recovery/index.ts';
 import { ELECTION_HANDLERS } from './elections.ts';
 import { FAULT_HANDLERS } from './faults.ts';
-import type { Handlers, Situation, Stage } from './handler.ts';
+import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
 import { MESSAGE_HANDLERS } from './messages.ts';
 import { PD_HANDLERS } from './pd.ts';
 import { PROCESS_HANDLERS } from './processes.ts';
@@ -41,7 +41,7 @@ const HANDLERS: Handlers = {
 };
 
 /** Why `action` cannot be carried out now; null when it can. */
-export function impossible(action: Action, at: Situation): RefusalStatement | null {
+export function whyImpossible(action: Action, at: ActionSituation): RefusalStatement | null {
   return (
     whyNotSinceSwitchover(action.do, at) ??
     whyNotInBdrMode(action, at) ??
@@ -51,28 +51,32 @@ export function impossible(action: Action, at: Situation): RefusalStatement | nu
 }
 
 /** Why a user may not give `action` now, although a document may contain it; null if the user may. */
-export function discouraged(action: Action, at: Situation): RefusalStatement | null {
+export function whyDiscouraged(action: Action, at: ActionSituation): RefusalStatement | null {
   return judgedAnew(action.do, action, at);
 }
 
 /** Describes a valid action, with names looked up in `world`. */
-export function saidOf(action: Action, world: World): ActionStatement {
-  return saidBy(action.do, action, world) ?? statementOf(action);
+export function actionStatementIn(action: Action, world: World): ActionStatement {
+  return saidBy(action.do, action, world) ?? actionStatement(action);
 }
 
-/** Does what an operator of the real system would do. Call only if `impossible` returned null, and inside `world.external`. */
-export function perform(action: Action, on: Stage): void {
+/** Does what an operator of the real system would do. Call only if `whyImpossible` returned null, and inside `world.external`. */
+export function perform(action: Action, on: ActionContext): void {
   carryOut(action.do, action, on);
 }
 
-function judged<K extends ActionKind>(kind: K, action: ActionOf[K], at: Situation): RefusalStatement | null {
+function judged<K extends ActionKind>(
+  kind: K,
+  action: ActionOf[K],
+  at: ActionSituation,
+): RefusalStatement | null {
   return HANDLERS[kind].whyNot(action, at);
 }
 
 function judgedAnew<K extends ActionKind>(
   kind: K,
   action: ActionOf[K],
-  at: Situation,
+  at: ActionSituation,
 ): RefusalStatement | null {
   return HANDLERS[kind].whyNotAnew?.(action, at) ?? null;
 }
@@ -85,6 +89,6 @@ function saidBy<K extends ActionKind>(
   return HANDLERS[kind].says?.(action, world);
 }
 
-function carryOut<K extends ActionKind>(kind: K, action: ActionOf[K], on: Stage): void {
+function carryOut<K extends ActionKind>(kind: K, action: ActionOf[K], on: ActionContext): void {
   HANDLERS[kind].perform(action, on);
 }

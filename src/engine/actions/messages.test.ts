@@ -5,7 +5,7 @@ import type { FlightRow } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Engine } from '../index.ts';
 import { flightSeq } from '../servers/flights.ts';
-import { engineOf, storyOf, told } from '../testing.ts';
+import { engineOf, storyOf, refusalText } from '../testing.ts';
 
 type MessageAction = ActionOf[keyof typeof MESSAGE_ACTIONS];
 
@@ -87,11 +87,11 @@ test('what has arrived, was lost already or cannot come twice is refused with th
   const engine = start();
   const answer = firstFlight(engine, isAnswer);
   const message = flightSeq(answer.id);
-  expect(told(engine.impossible({ do: 'duplicateMessage', message }))).toBe(
+  expect(refusalText(engine.impossible({ do: 'duplicateMessage', message }))).toBe(
     `${answer.label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
   );
   engine.act({ do: 'dropMessage', message });
-  expect(told(engine.impossible({ do: 'delayMessage', message, byUs: 1 }))).toBe(
+  expect(refusalText(engine.impossible({ do: 'delayMessage', message, byUs: 1 }))).toBe(
     `message ${message} will not arrive anyway`,
   );
   engine.advance(answer.dueAt);

@@ -1,5 +1,5 @@
 import { initialTables, tablesAt } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { parseSinkUri, serverOf, sqlTargetOf } from '../../model/sink-uri.ts';
 import { chosenTables, filterAccepts } from '../../model/table-filter.ts';
@@ -12,8 +12,8 @@ import { Builder } from '../servers/builder.ts';
 import { infoOfChangefeed, statusOfChangefeed } from '../servers/changefeeds.ts';
 import { pdOf } from '../servers/pd.ts';
 import { addTarget, sqlServerActor } from '../servers/targets.ts';
-import type { Situation } from './handler.ts';
-import type { Plan } from './plan.ts';
+import type { ActionSituation } from './handler.ts';
+import type { OrderPlan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
 /**
@@ -24,13 +24,17 @@ import { whyNoPd } from './refusals.ts';
 type Start = ChangefeedSpec['startTs'];
 
 /** Where a changefeed will write, and which tables. */
-export interface Target {
+export interface SinkAndFilter {
   readonly sink?: string | undefined;
   readonly filter?: TableFilter;
 }
 
 /** Returns the sink and filter of a changefeed after an update; empty if the update changes neither. */
-export function targetAfter(changefeed: ChangefeedId, change: Target, world: World): Target {
+export function targetAfterUpdate(
+  changefeed: ChangefeedId,
+  change: SinkAndFilter,
+  world: World,
+): SinkAndFilter {
   return (change.sink ?? change.filter) === undefined
     ? {}
     : { ...infoOfChangefeed(changefeed, world), ...change };
@@ -40,7 +44,7 @@ export function targetAfter(changefeed: ChangefeedId, change: Target, world: Wor
  * Returns the timestamp of a schema copy made now; null if none is made. The changefeed must start there, because a schema change between
  * the copy and the owner's "now" would be lost.
  */
-export function dumpTs(target: Target, at: Situation): Ts | null {
+export function schemaCopyTs(target: SinkAndFilter, at: ActionSituation): Ts | null {
   const { tso } = pdOf(at.world).status();
   return needsCopy(target, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
 }
@@ -49,7 +53,7 @@ export function dumpTs(target: Target, at: Situation): Ts | null {
  * Returns the timestamp from which a stopped changefeed resumes. A schema change at the checkpoint is executed again unless the barrier has
  * passed it.
  */
-export function resumesAt(changefeed: ChangefeedId, world: World): Start {
+export function resumeTsOf(changefeed: ChangefeedId, world: World): Start {
   const status = statusOfChangefeed(changefeed, world);
   if (status === null) return 'now';
   return status.barrier === status.checkpoint ? ((status.checkpoint - 1) as Ts) : status.checkpoint;
@@ -59,13 +63,13 @@ export function resumesAt(changefeed: ChangefeedId, world: World): Start {
  * Wraps `plan` so that it first adds the sink's server and copies the table definitions. The copy waits for the first `begun` schema
  * changes, as a read would.
  */
-export function withTarget(
-  plan: Plan,
-  targetOf: (world: World) => Target,
+export function withSchemaCopy(
+  plan: OrderPlan,
+  targetOf: (world: World) => SinkAndFilter,
   begun: number,
   startOf: (world: World) => Start,
-): Plan {
-  const mustWait = (at: Situation) =>
+): OrderPlan {
+  const mustWait = (at: ActionSituation) =>
     needsCopy(targetOf(at.world), at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
   return {
     ...plan,
@@ -78,7 +82,7 @@ export function withTarget(
   };
 }
 
-function needsCopy({ sink, filter }: Target, { scenario, world }: Situation): boolean {
+function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionSituation): boolean {
   const target = parseSinkUri(sink ?? '');
   const server = target.ok ? serverOf(target.value) : null;
   return (
@@ -92,7 +96,7 @@ function needsCopy({ sink, filter }: Target, { scenario, world }: Situation): bo
  * Adds the sink's server and copies the table definitions. Skips a table that another changefeed already replicates there, since that
  * changefeed may still have to execute its CREATE or RENAME.
  */
-function copy({ sink, filter }: Target, start: Start, at: Situation): void {
+function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionSituation): void {
   if (sink === undefined) return;
   const { scenario, world, standing } = at;
   const tables = chosenTables(filter, tablesAsOf(start, at));
@@ -107,8 +111,8 @@ function copy({ sink, filter }: Target, start: Start, at: Situation): void {
   );
 }
 
-function tablesAsOf(start: Start, { scenario, standing }: Situation) {
-  const jobs = standing.jobs.filter((job): job is DoneJob => 'ts' in job).sort((a, b) => a.ts - b.ts);
+function tablesAsOf(start: Start, { scenario, standing }: ActionSituation) {
+  const jobs = standing.jobs.filter((job): job is CommittedDdlJob => 'ts' in job).sort((a, b) => a.ts - b.ts);
   const ts = typeof start === 'number' ? start : { now: TS_MAX, beginning: TS_ZERO }[start];
   return tablesAt({ initial: initialTables(scenario.cluster.tables), jobs }, ts);
 }

@@ -11,7 +11,7 @@ import type { Order, PdMessage, SetPdConfig, Step } from '../../systems/pd/msg.t
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
 import { adminRequest, ORDER_BYTES as bytes } from './orders.ts';
-import type { Plan } from './plan.ts';
+import type { OrderPlan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
 /** The plans for requests that `pd-ctl` and `tiup` send to PD: how each is sent, and how its effect is detected. */
@@ -41,7 +41,7 @@ export const PD_PLANS = {
       alreadyHas(schedule?.settings ?? {}, settings),
     ),
   /** Waits for a rolling restart to end. The restart's steps are in `rolling-restart.ts`. */
-  rolling: (): Plan => ({
+  rolling: (): OrderPlan => ({
     send: () => {},
     look: ({ world, standing }) =>
       standing.rolling === null ? 'done' : { waits: whyNoPd(world) ?? ['no.rolling-end'] },
@@ -57,7 +57,7 @@ function setting(
   message: PdMessage,
   isSaved: (disk: Readonly<PdDisk>) => boolean,
   whyNot: (world: World) => RefusalStatement | null = () => null,
-): Plan {
+): OrderPlan {
   return {
     ...{ subject: `pd/${subject}`, replaces: true, repeats: true },
     send({ world }) {
@@ -72,7 +72,7 @@ function setting(
   };
 }
 
-function leave(store: StoreId, leaving: boolean): Plan {
+function leave(store: StoreId, leaving: boolean): OrderPlan {
   return setting(
     `leaving/${store}`,
     { kind: 'pd.set-leaving', bytes, store, leaving },
@@ -89,7 +89,7 @@ function leave(store: StoreId, leaving: boolean): Plan {
  * A plan that adds a PD operator. An operator exists only in the memory of PD's leader; like `pd-ctl`, the plan does not add it again if it
  * is lost.
  */
-function operator(before: Region, step: Step | Order): Plan {
+function operator(before: Region, step: Step | Order): OrderPlan {
   const { id } = before;
   const message = adminRequest(id, step);
   const words = requested(id, step).join();

@@ -1,6 +1,6 @@
 import { CAPTURE_PLANS } from './capture-orders.ts';
 import { PD_PLANS } from './pd-orders.ts';
-import type { Plan } from './plan.ts';
+import type { OrderPlan } from './plan.ts';
 import { REQUEST_PLANS } from './requests.ts';
 
 const PLANS = { ...CAPTURE_PLANS, ...PD_PLANS, ...REQUEST_PLANS };
@@ -11,13 +11,13 @@ export type Order = {
 }[keyof typeof PLANS];
 
 /** Caches the plan of each order, because an open order is consulted for every trace record. */
-const made = new WeakMap<Order, Plan>();
+const made = new WeakMap<Order, OrderPlan>();
 
-export function planOf(order: Order): Plan {
+export function planOf(order: Order): OrderPlan {
   const known = made.get(order);
   if (known !== undefined) return known;
   const [name, ...given] = order;
-  const plan = (PLANS[name] as (...all: readonly unknown[]) => Plan)(...given);
+  const plan = (PLANS[name] as (...all: readonly unknown[]) => OrderPlan)(...given);
   made.set(order, plan);
   return plan;
 }

@@ -1,11 +1,11 @@
 import type { ZoneId, ProcessId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { isGivenUp } from '../servers/pd.ts';
+import { isStoreGivenUp } from '../servers/pd.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { endsWithUpstream, processesToKill, processesToRestart, zoneIds } from '../servers/zones.ts';
-import { whyNotToolAgain } from '../recovery/index.ts';
-import type { Handlers, Situation } from './handler.ts';
+import { isLostInDisaster, processesToKill, processesToRestart, zoneIds } from '../servers/zones.ts';
+import { whyNoToolRestart } from '../recovery/index.ts';
+import type { Handlers, ActionSituation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
 /** Handlers that kill, restart, pause and resume a process, or cut and restore the power of a zone. */
@@ -20,12 +20,12 @@ export const PROCESS_HANDLERS = {
     whyNot: ({ process }, { scenario, world, standing }) =>
       whyNoProcess(process, world) ??
       (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
-      (standing.lost && endsWithUpstream(world.process(process), scenario)
+      (standing.lost && isLostInDisaster(world.process(process), scenario)
         ? ['no.upstream', process]
         : null) ??
-      whyNotToolAgain(process, { scenario, world, standing }) ??
+      whyNoToolRestart(process, { scenario, world, standing }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
-      (isGivenUp(process, world) ? ['no.store-given-up', process] : null),
+      (isStoreGivenUp(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
   },
   pause: {
@@ -62,10 +62,10 @@ export const PROCESS_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 /** Returns the processes that restart when a zone's power returns. Processes lost with the upstream cluster stay down. */
-function comingBack(zone: ZoneId, { scenario, world, standing }: Situation): readonly Process[] {
+function comingBack(zone: ZoneId, { scenario, world, standing }: ActionSituation): readonly Process[] {
   // A recovery tool does not restart with the power: an operator has to start it.
   const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
-  return standing.lost ? down.filter((process) => !endsWithUpstream(process, scenario)) : down;
+  return standing.lost ? down.filter((process) => !isLostInDisaster(process, scenario)) : down;
 }
 
 function healthOf(process: ProcessId, world: World): string {

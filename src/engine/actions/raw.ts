@@ -1,8 +1,8 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RAW_ACTIONS } from '../../model/actions/raw.ts';
-import { SCAN_DEFAULT, typedText } from '../../model/actions/raw.ts';
-import { padded } from '../../model/value.ts';
+import { SCAN_LIMIT_DEFAULT, typedActionText } from '../../model/actions/raw.ts';
+import { paddedValue } from '../../model/value.ts';
 import type {
   BatchItem,
   BatchSpec,
@@ -19,7 +19,7 @@ import { whyDown } from './refusals.ts';
 /** Handlers of the RawKV operations that a user types in the console. Each is passed to the client. */
 export const RAW_HANDLERS = {
   put: sends<'put'>(({ key, value, bytes = 0, ttl, store }) => ({
-    ...{ op: 'put', key, value: padded(value, bytes) },
+    ...{ op: 'put', key, value: paddedValue(value, bytes) },
     ...(ttl === undefined ? {} : { ttlS: ttl }),
     ...asking(store),
   })),
@@ -35,7 +35,7 @@ export const RAW_HANDLERS = {
   })),
   batchGet: sends<'batchGet'>(({ keys }) => ({ op: 'batchGet', items: itemsOf(keys) })),
   batchDelete: sends<'batchDelete'>(({ keys }) => ({ op: 'batchDelete', items: itemsOf(keys) })),
-  scan: sends<'scan'>(({ from = '', to = '', limit = SCAN_DEFAULT, reverse, keyOnly }) => ({
+  scan: sends<'scan'>(({ from = '', to = '', limit = SCAN_LIMIT_DEFAULT, reverse, keyOnly }) => ({
     ...{ op: 'scan', from, to, limit },
     ...{ reverse: reverse === 'yes', keyOnly: keyOnly === 'yes' },
   })),
@@ -50,7 +50,7 @@ function sends<K extends keyof typeof RAW_ACTIONS>(
     perform: (action, { world, give }) => {
       const order: ClientDo = {
         ...{ kind: 'client.do', bytes: ORDER_BYTES },
-        ...{ spec: specOf(action), typed: typedText(action) },
+        ...{ spec: specOf(action), typed: typedActionText(action) },
       };
       give(['typed', order, world.process(CLIENT).incarnation]);
     },

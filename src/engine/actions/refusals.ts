@@ -3,7 +3,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { World } from '../../sim/world.ts';
 import { captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { ETCD } from '../servers/members.ts';
-import { etcdInside, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
+import { embeddedEtcd, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 
 /** Why `process` cannot take a request; null if it is up. Like the other refusals in this file, it is shared by several kinds of action. */
 
@@ -18,7 +18,7 @@ export function whyNoPd(world: World): RefusalStatement | null {
   const leads = world.process(leader).health !== 'down' && pdOf(world, leader).leading;
   if (members.length > 1 && !leads) {
     const running = members.filter((member) => whyDown(member, world) === null).length;
-    const hasMajority = etcdInside(world, leader) === null || running * 2 > members.length;
+    const hasMajority = embeddedEtcd(world, leader) === null || running * 2 > members.length;
     return hasMajority ? ['no.pd-leader'] : ['no.pd-majority', running, members.length];
   }
   return whyDown(leader, world) ?? (leads ? null : ['no.pd-leader']);
@@ -27,7 +27,7 @@ export function whyNoPd(world: World): RefusalStatement | null {
 export function whyNoProcess(process: ProcessId, world: World): RefusalStatement | null {
   if (world.hasProcess(process)) return null;
   const members = pdMembers(world);
-  if (process === ETCD && etcdInside(world, pdLeader(world)) !== null)
+  if (process === ETCD && embeddedEtcd(world, pdLeader(world)) !== null)
     return ['no.etcd-process', members.join(', ')];
   const all = [...world.allProcesses()].map(({ id }) => id);
   return ['no.process', process, all.join(', ')];

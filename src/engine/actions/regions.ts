@@ -8,7 +8,7 @@ import type { World } from '../../sim/world.ts';
 import type { Order, Step } from '../../systems/pd/msg.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { pdOf } from '../servers/pd.ts';
-import type { Handlers, Situation, Stage } from './handler.ts';
+import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
 import { whyDown, whyNoPd } from './refusals.ts';
 
 /** Handlers of the actions that ask PD to change a Region, as `pd-ctl operator add` does. */
@@ -71,7 +71,7 @@ export const REGION_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-function ask(id: RegionId, step: Step | Order, { world, give }: Stage): void {
+function ask(id: RegionId, step: Step | Order, { world, give }: ActionContext): void {
   give(['operator', must(regionOf(id, world), 'a Region that PD knows'), step]);
 }
 
@@ -103,7 +103,7 @@ function whyChangePeers(
   id: RegionId,
   order: Order,
   target: StoreId | null,
-  { world }: Situation,
+  { world }: ActionSituation,
 ): RefusalStatement | null {
   const down = whyNoPd(world);
   if (down !== null) return down;

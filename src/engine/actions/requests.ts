@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { ClientDo, ClientStatement, ReadOnce, SubmitDdl } from '../../systems/client/msg.ts';
 import { CLIENT } from '../servers/clients.ts';
-import type { Plan } from './plan.ts';
+import type { OrderPlan } from './plan.ts';
 import { whyDown } from './refusals.ts';
 
 /** The plans for requests whose answer appears as a trace record. `incarnation` is the process's incarnation when the request is sent. */
@@ -39,7 +39,7 @@ function request(
   message: Message,
   incarnation: number | null,
   isAnswer: (event: TraceEvent) => boolean,
-): Plan {
+): OrderPlan {
   return {
     send: ({ world }) => world.inject(process, message),
     hear: (event) => (isAnswer(event) ? 'done' : null),

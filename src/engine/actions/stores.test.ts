@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { Engine } from '../api.ts';
-import { changed } from '../outcome/testing.ts';
+import { changedScenario } from '../outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
-const STORY = changed(
+const STORY = changedScenario(
   storyOf('ycsb-a', { untilUs: 30 * S }),
   [],
   ['workload.records=100', 'workload.targetOpsPerS=100'],
@@ -28,7 +28,7 @@ function after(until: number, ...actions: readonly (readonly [number, Action])[]
 
 const why = (engine: Engine, action: Action): string => {
   const reason = engine.impossible(action);
-  return reason === null ? '' : put(reason, english);
+  return reason === null ? '' : formatStatement(reason, english);
 };
 const store = (engine: Engine, id: number) => engine.frame().stores.find((row) => row.id === id);
 const placed = (engine: Engine, id: number): number =>
@@ -110,7 +110,7 @@ describe('leaders', () => {
     );
     expect(store(engine, 1)?.leaders).toBeGreaterThan(0);
     const rests = events.flatMap((event) =>
-      event.kind === 'pd.resting' ? [put(event.reason, english)] : [],
+      event.kind === 'pd.resting' ? [formatStatement(event.reason, english)] : [],
     );
     expect(rests).toEqual(['as many operators as leader-schedule-limit allows are under way: 0']);
     expect(why(engine, { do: 'pdConfig', name: 'max-store-down-time', value: 'soon' })).toBe(

@@ -11,8 +11,8 @@ import { zoneIds } from '../servers/zones.ts';
 import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
-import { beginRolling } from './rolling-restart.ts';
-import { labelsIn } from '../../scenario/document/cities.ts';
+import { beginRollingRestart } from './rolling-restart.ts';
+import { labelsWithCity } from '../../scenario/document/cities.ts';
 
 /** Handlers of the actions that add, remove and restart stores, as `pd-ctl` and `tiup` do. */
 export const STORE_HANDLERS = {
@@ -42,7 +42,7 @@ export const STORE_HANDLERS = {
       const place = {
         zone,
         disk,
-        labels: labelsIn(scenario.cluster, zone, parseLabels(labels ?? '') ?? undefined),
+        labels: labelsWithCity(scenario.cluster, zone, parseLabels(labels ?? '') ?? undefined),
       };
       if (addressOf === undefined) {
         joinStore(place, scenario, world);
@@ -69,7 +69,7 @@ export const STORE_HANDLERS = {
   rollingRestart: {
     whyNot: (_, { world, standing }) => (standing.rolling === null ? whyNoPd(world) : ['no.rolling-twice']),
     perform: ({ downUs = null }, { world, standing, give }) => {
-      standing.rolling = beginRolling(storeIds(world), world.now, downUs);
+      standing.rolling = beginRollingRestart(storeIds(world), world.now, downUs);
       give(['rolling']);
     },
   },

@@ -1,4 +1,4 @@
-import { typedText } from '../../model/actions/raw.ts';
+import { typedActionText } from '../../model/actions/raw.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isReader } from '../../model/reads.ts';
@@ -8,7 +8,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { BankWorkload } from '../../scenario/workloads/bank.ts';
 import type { ClientStatement } from '../../systems/client/index.ts';
 import { CLIENT, clientProcesses } from '../servers/clients.ts';
-import type { Handlers, Situation, Stage } from './handler.ts';
+import type { Handlers, ActionSituation, ActionContext } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
@@ -46,12 +46,16 @@ export const TXN_HANDLERS = {
  * Rolls back every open named transaction. An open transaction may legitimately hold its locks for an hour, so progress could not be
  * demanded of those that wait for them.
  */
-export function rollBackOpen(on: Stage): void {
+export function rollBackOpenTxns(on: ActionContext): void {
   for (const txn of on.standing.txns.keys())
     if (whyNotOpen(txn, on) === null) end({ do: 'txnRollback', txn }, 'rollback', on);
 }
 
-function end(action: ActionOf['txnCommit' | 'txnRollback'], type: 'commit' | 'rollback', on: Stage): void {
+function end(
+  action: ActionOf['txnCommit' | 'txnRollback'],
+  type: 'commit' | 'rollback',
+  on: ActionContext,
+): void {
   const { txn } = action;
   on.standing.txns = new Map(on.standing.txns).set(txn, { process: clientOf(txn, on), isEnded: true });
   send(action, { type }, on);
@@ -60,7 +64,7 @@ function end(action: ActionOf['txnCommit' | 'txnRollback'], type: 'commit' | 'ro
 function send(
   action: { readonly do: string; readonly txn: string },
   statement: ClientStatement['statement'],
-  on: Stage,
+  on: ActionContext,
 ): void {
   const { txn } = action;
   const client = clientOf(txn, on);
@@ -69,12 +73,12 @@ function send(
     bytes: ORDER_BYTES,
     txn,
     statement,
-    typed: typedText(action),
+    typed: typedActionText(action),
   };
   on.give(['typed', order, on.world.process(client).incarnation, client]);
 }
 
-function clientOf(txn: string, { standing }: Situation): ProcessId {
+function clientOf(txn: string, { standing }: ActionSituation): ProcessId {
   return standing.txns.get(txn)?.process ?? CLIENT;
 }
 
@@ -83,13 +87,13 @@ function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] 
 }
 
 /** Returns the bank workloads of the process's cluster. With replication in both directions, each cluster writes only its own accounts. */
-function banksOf(process: ProcessId, { scenario, world }: Situation): BankWorkload[] {
+function banksOf(process: ProcessId, { scenario, world }: ActionSituation): BankWorkload[] {
   return scenario.workload
     .filter((spec) => spec.kind === 'bank')
     .filter(({ cluster = 'upstream' }) => cluster === world.process(process).cluster);
 }
 
-function whyNoClient(process: ProcessId, at: Situation): RefusalStatement | null {
+function whyNoClient(process: ProcessId, at: ActionSituation): RefusalStatement | null {
   const clients = clientProcesses(at.world)
     .map(({ id }) => id)
     .filter((id) => !isReader(id) && banksOf(id, at).length > 0);
@@ -97,13 +101,13 @@ function whyNoClient(process: ProcessId, at: Situation): RefusalStatement | null
   return clients.includes(process) ? null : ['no.txn-client', process, clients.join(', ')];
 }
 
-function whyNotOpen(txn: string, { standing, world }: Situation): RefusalStatement | null {
+function whyNotOpen(txn: string, { standing, world }: ActionSituation): RefusalStatement | null {
   const known = standing.txns.get(txn);
   if (known === undefined) return ['no.txn', txn];
   return known.isEnded ? ['no.txn-ended', txn] : whyDown(known.process, world);
 }
 
-function whyNotUpdate(action: ActionOf['txnUpdate'], at: Situation): RefusalStatement | null {
+function whyNotUpdate(action: ActionOf['txnUpdate'], at: ActionSituation): RefusalStatement | null {
   const { txn, account, rows, to, amount } = action;
   if ((to === undefined) !== (amount === undefined) || (to !== undefined && rows !== undefined))
     return ['no.txn-transfer'];

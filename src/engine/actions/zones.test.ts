@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { engineAt, FIRST_LIGHT, told } from '../testing.ts';
+import { engineAt, FIRST_LIGHT, refusalText } from '../testing.ts';
 
 test('a zone goes down and comes up as a whole, clients excepted; what changes nothing is refused', () => {
   const engine = engineAt(FIRST_LIGHT, 2_000_000);
@@ -8,14 +8,18 @@ test('a zone goes down and comes up as a whole, clients excepted; what changes n
       .frame()
       .processes.filter((row) => row.az === 'az-1')
       .map((row) => `${row.kind} ${row.health}`);
-  expect(told(engine.impossible({ do: 'restartAz', az: 'az-1' }))).toBe('no process is down in zone az-1');
-  expect(told(engine.impossible({ do: 'killAz', az: 'az-9' }))).toBe(
+  expect(refusalText(engine.impossible({ do: 'restartAz', az: 'az-1' }))).toBe(
+    'no process is down in zone az-1',
+  );
+  expect(refusalText(engine.impossible({ do: 'killAz', az: 'az-9' }))).toBe(
     'there is no zone "az-9"; there are az-1, az-2, az-3, dr',
   );
   expect(engine.act({ do: 'killAz', az: 'az-1' })).toMatchObject({ ok: true });
   expect(health()).toContain('store down');
   expect(health().filter((each) => each.endsWith(' up'))).toEqual(['client up']);
-  expect(told(engine.impossible({ do: 'killAz', az: 'az-1' }))).toBe('no process is running in zone az-1');
+  expect(refusalText(engine.impossible({ do: 'killAz', az: 'az-1' }))).toBe(
+    'no process is running in zone az-1',
+  );
   engine.advance(4_000_000);
   expect(engine.act({ do: 'restartAz', az: 'az-1' })).toMatchObject({ ok: true });
   engine.advance(6_000_000);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { copiesMax } from './analysis-history.ts';
+import { maxAnalysisCopies } from './analysis-history.ts';
 import { engineOf, FIRST_LIGHT, storyOf } from '../testing.ts';
-import { mostCrowded } from '../history/thinning.ts';
+import { indexToDrop } from '../history/thinning.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -73,11 +73,11 @@ test('however long a run is, a copy of the analysis stays on the way: not all is
   const places = [0];
   for (let length = between; length <= 16_000_000; length += between) {
     places.push(length);
-    while (places.length > copiesMax(404, length)) places.splice(mostCrowded(places, between), 1);
+    while (places.length > maxAnalysisCopies(404, length)) places.splice(indexToDrop(places, between), 1);
     expect(places.length).toBeGreaterThanOrEqual(Math.min(3, length / between + 1));
   }
   const [, onTheWay] = places;
   expect(onTheWay).toBeGreaterThan(4_000_000);
   expect(onTheWay).toBeLessThan(16_000_000);
-  expect(copiesMax(16, 100_000)).toBeGreaterThan(50);
+  expect(maxAnalysisCopies(16, 100_000)).toBeGreaterThan(50);
 });

@@ -4,15 +4,15 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lostOf } from '../outcome/delivery.ts';
-import type { Harm } from '../outcome/effects.ts';
+import { lostChangesOf } from '../outcome/delivery.ts';
+import type { CheckTotals } from '../outcome/effects.ts';
 import { Analysis } from './analysis.ts';
-import type { Standing } from './findings.ts';
+import type { CheckResults } from './findings.ts';
 import { Findings } from './findings.ts';
 import type { Keyframes } from '../history/keyframes.ts';
-import type { Run, Witness } from '../run/run.ts';
+import type { Run, RunChecker } from '../run/run.ts';
 import { SAMPLE_US } from '../run/rates.ts';
-import { mostCrowded } from '../history/thinning.ts';
+import { indexToDrop } from '../history/thinning.ts';
 
 /** The number of records between two copies of the analysis. Checking this many again takes well under a second. */
 const RECORDS_BETWEEN = 8_000;
@@ -50,7 +50,7 @@ const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
  *
  * When the future is discarded, the analysis is recomputed from a copy made before that point.
  */
-export class AnalysisHistory implements Witness {
+export class AnalysisHistory implements RunChecker {
   private now: Analysis;
   private readonly findings = new Findings();
   /** Copies of the analysis, oldest first; the first has read no record. Empty if the run keeps no history. */
@@ -96,13 +96,13 @@ export class AnalysisHistory implements Witness {
   }
 
   /** Returns the check results at the run's current position, as last sampled. */
-  standing({ world }: Run): Standing {
+  standing({ world }: Run): CheckResults {
     return this.findings.standing(world.traceLength);
   }
 
-  harmAt(at: SimTime): Harm {
+  harmAt(at: SimTime): CheckTotals {
     const { checks, caveats } = this.findings.standingAt(at);
-    return { checks, lost: lostOf(caveats) };
+    return { checks, lost: lostChangesOf(caveats) };
   }
 
   violations({ world }: Run): readonly Violation[] {
@@ -110,7 +110,7 @@ export class AnalysisHistory implements Witness {
   }
 
   /** A witness that repeats earlier findings but runs no checks, for temporary copies of the run. */
-  get memory(): Witness {
+  get memory(): RunChecker {
     const { findings } = this;
     return {
       observe: (record) => findings.newsOf(record.n),
@@ -125,9 +125,9 @@ export class AnalysisHistory implements Witness {
     const newest = copies[copies.length - 1];
     if (newest === undefined || now.length - newest.length < RECORDS_BETWEEN) return;
     copies.push(now.clone());
-    while (copies.length > copiesMax(this.peers, now.length))
+    while (copies.length > maxAnalysisCopies(this.peers, now.length))
       copies.splice(
-        mostCrowded(
+        indexToDrop(
           copies.map(({ length }) => length),
           RECORDS_BETWEEN,
         ),
@@ -180,7 +180,7 @@ export class AnalysisHistory implements Witness {
 }
 
 /** How many copies of the analysis fit the memory budget, for a run with this many peers and records. */
-export function copiesMax(peers: number, records: number): number {
+export function maxAnalysisCopies(peers: number, records: number): number {
   const oneBytes = peers * BYTES_PER_PEER + records * BYTES_PER_RECORD;
   return Math.min(COPIES_MAX, Math.max(COPIES_MIN, Math.floor(COPIES_BYTES_MAX / oneBytes)));
 }

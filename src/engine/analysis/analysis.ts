@@ -1,5 +1,5 @@
 import {
-  Basis,
+  SharedCheckState,
   checksNamed,
   COMMON_CHECKS,
   safeTsSound,
@@ -11,7 +11,7 @@ import type { CheckSpec, Violation } from '../../checks/index.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { isReader } from '../../model/reads.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
@@ -26,26 +26,31 @@ import {
 } from '../../scenario/workloads/traits.ts';
 import { sampleReaders } from '../reads/index.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
-import { Beats } from '../run/beats.ts';
+import { CaptionTracker } from '../run/beats.ts';
 import { farthestUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { paceOf } from '../../scenario/document/pace.ts';
+import { configDeviationsOf } from '../../scenario/document/pace.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
-import { AckedWrites, changefeedIntoDatabase, changefeedWithPoints, Losses } from '../recovery/index.ts';
+import {
+  AckedWrites,
+  changefeedIntoDatabase,
+  changefeedWithSyncpoints,
+  DisasterLosses,
+} from '../recovery/index.ts';
 import { StreamStats } from '../streaming/index.ts';
-import type { Standing } from './findings.ts';
-import { Heat } from './heat.ts';
-import { ImportedCounter } from './imported-counter.ts';
-import { Judges } from './judges.ts';
-import { Freshness } from './freshness.ts';
+import type { CheckResults } from './findings.ts';
+import { HeatMapRecorder } from './heat.ts';
+import { ImportedClusterCounter } from './imported-counter.ts';
+import { CheckRunner } from './judges.ts';
+import { CrossZoneLagMeter } from './freshness.ts';
 import { Series } from './series.ts';
 import { TransactionMeter } from './transactions.ts';
 import { Totals } from './totals.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
-import type { ReadsSampled } from '../reads/index.ts';
+import type { ReaderTotals } from '../reads/index.ts';
 import { Observations } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
@@ -62,9 +67,9 @@ const INCIDENTS_MAX = 500;
  * and never changes the run.
  */
 export class Analysis {
-  readonly judges: Judges;
+  readonly judges: CheckRunner;
   readonly series: Series;
-  readonly heat: Heat;
+  readonly heat: HeatMapRecorder;
   readonly totals: Totals;
   /** Answered operations, and the latencies of change capture and of replication. Collected only for the page. */
   readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', Observations>>;
@@ -75,7 +80,7 @@ export class Analysis {
   /** When each open transaction got its start ts, by request id; removed at its first read. */
   private readonly reading: Map<number, SimTime>;
   /** Counts the Regions and replicas of an imported cluster for the page; null in any other run. */
-  readonly counter: ImportedCounter | null;
+  readonly counter: ImportedClusterCounter | null;
   marks: readonly MarkRow[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
   /** The number of trace records read. */
@@ -84,9 +89,9 @@ export class Analysis {
   sampledAt: SimTime = 0;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
-  private readonly beats: Beats;
-  private readonly freshness: Freshness;
-  readonly losses: Losses;
+  private readonly beats: CaptionTracker;
+  private readonly freshness: CrossZoneLagMeter;
+  readonly losses: DisasterLosses;
   private readonly writes: WriteTracker;
   /**
    * When each upstream write took effect, keyed by its timestamp, in order of effect. A write is removed once the downstream cluster has
@@ -96,7 +101,7 @@ export class Analysis {
   private readonly checkpoints: Map<ChangefeedId, Ts>;
   /** The command being carried out, as an index into the document's commands. */
   private command = -1;
-  private readers: ReadsSampled = [];
+  private readers: ReaderTotals = [];
 
   constructor(
     scenario: ScenarioDoc,
@@ -106,10 +111,11 @@ export class Analysis {
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
-    this.judges = from?.judges.clone() ?? judgesOf(scenario, checks);
+    this.judges = from?.judges.clone() ?? createCheckRunner(scenario, checks);
     const { basis } = this.judges;
-    this.counter = forPage && isImported(scenario) ? new ImportedCounter(scenario, from?.counter) : null;
-    this.freshness = new Freshness(
+    this.counter =
+      forPage && isImported(scenario) ? new ImportedClusterCounter(scenario, from?.counter) : null;
+    this.freshness = new CrossZoneLagMeter(
       scenario.cluster.stores.map(({ az: zone }) => zone),
       basis.rows,
     );
@@ -127,15 +133,15 @@ export class Analysis {
     this.transactions = from?.transactions.clone() ?? new TransactionMeter();
     if (from === null) {
       this.streams = scenario.cluster.streaming === undefined ? null : new StreamStats(scenario);
-      this.beats = Beats.of(scenario.beats);
+      this.beats = CaptionTracker.of(scenario.beats);
       this.series = new Series();
-      this.heat = new Heat();
+      this.heat = new HeatMapRecorder();
       this.totals = new Totals();
       this.collector = new Collector(hasRawKeys(scenario));
-      this.alerts = new Alerts(paceOf(scenario.config).factor);
-      this.losses = new Losses(
+      this.alerts = new Alerts(configDeviationsOf(scenario.config).factor);
+      this.losses = new DisasterLosses(
         new AckedWrites(basis, changefeedIntoDatabase(scenario)?.id),
-        changefeedWithPoints(scenario)?.id ?? null,
+        changefeedWithSyncpoints(scenario)?.id ?? null,
       );
       this.writes = new WriteTracker();
       return;
@@ -184,7 +190,7 @@ export class Analysis {
     return this.judges.takeNews();
   }
 
-  standing(now: SimTime): Standing {
+  standing(now: SimTime): CheckResults {
     const { alerts, counter, judges, losses } = this;
     const { choices } = judges.basis;
     return {
@@ -435,9 +441,9 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
 };
 
 /** Creates the checks for a new run. */
-export function judgesOf(scenario: ScenarioDoc, checks?: readonly string[]): Judges {
-  return Judges.of(
-    Basis.of(
+export function createCheckRunner(scenario: ScenarioDoc, checks?: readonly string[]): CheckRunner {
+  return CheckRunner.of(
+    SharedCheckState.of(
       scenario.config,
       hasPoints(scenario),
       scenario.cluster.changefeeds,
@@ -464,7 +470,9 @@ function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): re
 
 /** True if the run may have to compare the tables of both clusters as of a past timestamp. */
 function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
-  return cluster.changefeeds.some(hasPrecautions) || (cluster.recovery !== null && workload.some(writesRows));
+  return (
+    cluster.changefeeds.some(hasSyncpointsOrRedo) || (cluster.recovery !== null && workload.some(writesRows))
+  );
 }
 
 /** True if the run can write raw keys. Without a workload the only keys are those that users type, which are raw. */

@@ -1,16 +1,16 @@
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { AgeId, ReadId } from '../../model/series.ts';
-import { WRITES_MIN } from '../../model/figure-table.ts';
+import { MIN_WRITES_FOR_MEAN } from '../../model/figure-table.ts';
 
 /** Bytes sent between zones and writes answered, as totals since the run began. */
-export interface Sent {
+export interface TrafficTotals {
   readonly crossZoneBytes: number;
   readonly writes: number;
 }
 
 /** Cross-zone bytes per answered write between two totals; null if there were too few writes. */
-export function bytesPerWrite(before: Sent | null, after: Sent | null): number | null {
-  if (before === null || after === null || after.writes - before.writes < WRITES_MIN) return null;
+export function bytesPerWrite(before: TrafficTotals | null, after: TrafficTotals | null): number | null {
+  if (before === null || after === null || after.writes - before.writes < MIN_WRITES_FOR_MEAN) return null;
   return (after.crossZoneBytes - before.crossZoneBytes) / (after.writes - before.writes);
 }
 
@@ -18,9 +18,9 @@ export function bytesPerWrite(before: Sent | null, after: Sent | null): number |
 export class Bucket {
   writes = 0;
   reads = 0;
-  write = new Sketch();
-  prePropose = new Sketch();
-  cdc = new Sketch();
+  write = new QuantileSketch();
+  prePropose = new QuantileSketch();
+  cdc = new QuantileSketch();
   /** The largest sampled lag in µs; −1 if there was no sample. */
   resolvedLagUs = -1;
   checkpointLagUs = -1;
@@ -28,7 +28,7 @@ export class Bucket {
   waitingUs = -1;
   /** The data at risk (`atRiskUs`) and the traffic totals (`sent`) at the bucket's last sample; −1 and null without a sample. */
   atRiskUs = -1;
-  sent: Sent | null = null;
+  sent: TrafficTotals | null = null;
   /** Largest age of each materialized view, and largest latency of each reader, µs. */
   peaks: Map<AgeId | ReadId, number> | null = null;
 

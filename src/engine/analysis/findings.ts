@@ -1,4 +1,4 @@
-import type { Arrival, Comparison, TargetComparison, Violation } from '../../checks/index.ts';
+import type { TargetBacklog, KeyComparison, TargetComparison, Violation } from '../../checks/index.ts';
 import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
 import type { RecoveryReport } from '../../model/report.ts';
@@ -10,14 +10,14 @@ import { violationEvent } from './judges.ts';
 import { DeltaLists } from './delta-lists.ts';
 
 /** The results of the checks at one position of the trace. */
-export interface Standing {
+export interface CheckResults {
   readonly checks: readonly CheckRow[];
   readonly caveats: readonly Caveat[];
   /** How the downstream cluster's data compares with the upstream's; null if there is nothing to compare. */
-  readonly comparison: Comparison | null;
+  readonly comparison: KeyComparison | null;
   /** How the data that changefeeds wrote to other systems compares with the upstream's. */
   readonly targets: readonly TargetComparison[];
-  readonly arrivals: readonly Arrival[];
+  readonly arrivals: readonly TargetBacklog[];
   readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
@@ -29,7 +29,7 @@ export interface Standing {
   readonly counts: ImportedCounts | null;
 }
 
-const NOTHING: Omit<Standing, 'checks'> = {
+const NOTHING: Omit<CheckResults, 'checks'> = {
   caveats: [],
   comparison: null,
   targets: [],
@@ -44,9 +44,9 @@ const NOTHING: Omit<Standing, 'checks'> = {
 };
 
 /** The check results of a run that has no checks. */
-export const UNJUDGED: Standing = { ...NOTHING, checks: [] };
+export const NO_CHECK_RESULTS: CheckResults = { ...NOTHING, checks: [] };
 
-interface Found {
+interface RecordViolations {
   /** The index of the record that revealed the violations. */
   readonly n: number;
   readonly violations: readonly Violation[];
@@ -56,7 +56,7 @@ interface Stood {
   /** The number of records that had been checked at this point. */
   readonly length: number;
   readonly at: SimTime;
-  readonly standing: Omit<Standing, 'checks'>;
+  readonly standing: Omit<CheckResults, 'checks'>;
 }
 
 /**
@@ -64,7 +64,7 @@ interface Stood {
  * checks again.
  */
 export class Findings {
-  private found: Found[] = [];
+  private found: RecordViolations[] = [];
   private stood: Stood[] = [];
   /** For each entry of `stood`, the counts of all checks: evaluations, then violations. */
   private counts = new DeltaLists();
@@ -74,7 +74,7 @@ export class Findings {
     this.found.push({ n, violations });
   }
 
-  noteStanding(length: number, at: SimTime, { checks: rows, ...standing }: Standing): void {
+  noteStanding(length: number, at: SimTime, { checks: rows, ...standing }: CheckResults): void {
     if (this.titles.length === 0)
       this.titles = rows.map(({ id, title, noticeable }) => ({ id, title, noticeable }));
     if (this.stood[this.stood.length - 1]?.length === length) this.keep(this.stood.length - 1);
@@ -96,7 +96,7 @@ export class Findings {
   }
 
   /** Returns the latest check results noted within the first `length` records. */
-  standing(length: number): Standing {
+  standing(length: number): CheckResults {
     const place = placeBefore(this.stood, (each) => each.length <= length);
     const counts = place < 0 ? [] : this.counts.at(place);
     const { titles } = this;
@@ -109,7 +109,7 @@ export class Findings {
   }
 
   /** Returns the latest check results noted at or before the time `at`. */
-  standingAt(at: SimTime): Standing {
+  standingAt(at: SimTime): CheckResults {
     return this.standing(this.stood[placeBefore(this.stood, (each) => each.at <= at)]?.length ?? 0);
   }
 

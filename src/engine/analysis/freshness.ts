@@ -1,4 +1,4 @@
-import type { ByRegion, RegionRows } from '../../checks/index.ts';
+import type { RegionColumn, RegionStateTable } from '../../checks/index.ts';
 import type { ZoneId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
@@ -20,13 +20,13 @@ interface Led {
 }
 
 /** How long the entries of upstream Regions take from their leader's log to the disks of other zones. */
-export class Freshness {
-  private readonly led: ByRegion<Led>;
+export class CrossZoneLagMeter {
+  private readonly led: RegionColumn<Led>;
 
   /** `zones[i]` is the zone of store `i + 1`. */
   constructor(
     private readonly zones: readonly ZoneId[],
-    rows: RegionRows,
+    rows: RegionStateTable,
   ) {
     this.led = rows.byRegion('freshness', (led) => ({ ...led, newest: led.newest.slice() }));
   }

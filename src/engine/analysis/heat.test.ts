@@ -4,7 +4,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { composeTs } from '../../model/ts.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { Heat } from './heat.ts';
+import { HeatMapRecorder } from './heat.ts';
 import { createEngine } from '../index.ts';
 
 const COLUMN = 250_000;
@@ -51,8 +51,8 @@ const put = (region: number): TraceEvent => ({
   waitedUs: 0,
 });
 
-function fed(...columns: readonly (readonly TraceEvent[])[]): Heat {
-  const heat = new Heat();
+function fed(...columns: readonly (readonly TraceEvent[])[]): HeatMapRecorder {
+  const heat = new HeatMapRecorder();
   columns.forEach((events, index) => {
     for (const event of events) heat.observe(event);
     heat.sample((index + 1) * COLUMN, () => 7);

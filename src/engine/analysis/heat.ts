@@ -40,7 +40,7 @@ interface Known {
  * The heat map of the key space over time: each range's Region, leader, writes and resolved-ts lag. It is computed from the upstream
  * cluster's trace alone. Clones share all columns.
  */
-export class Heat {
+export class HeatMapRecorder {
   private columnUs = COLUMN_US;
   private columns: Column[] = [];
   private readonly regions = new Map<RegionId, Known>();
@@ -90,8 +90,8 @@ export class Heat {
     return paint(columns, first * this.columnUs, columnUs, bandsOf(columns, bandsMax));
   }
 
-  clone(): Heat {
-    const copy = new Heat();
+  clone(): HeatMapRecorder {
+    const copy = new HeatMapRecorder();
     copy.columnUs = this.columnUs;
     copy.columns = this.columns.slice();
     for (const [region, known] of this.regions) copy.regions.set(region, known);

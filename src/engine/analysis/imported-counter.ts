@@ -5,12 +5,12 @@ import type { Region } from '../../model/region.ts';
 import type { RehearsalProgress } from '../../model/rehearsal.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart, storesAtStart, weightOf } from '../../scenario/document/imported.ts';
+import { rehearsesRestart, storesAtStart, realRegionCountOf } from '../../scenario/document/imported.ts';
 import type { World } from '../../sim/world.ts';
 import { whyNoPd } from '../actions/refusals.ts';
-import type { Interval } from '../outcome/gaps.ts';
+import type { GapInterval } from '../outcome/gaps.ts';
 import { pdOf } from '../servers/pd.ts';
-import { currentAmong, regionsOf } from '../servers/regions.ts';
+import { regionExistsAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 
 /**
@@ -20,21 +20,21 @@ import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 const PATIENCE_US = 2 * US_PER_S;
 
 /** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
-export class ImportedCounter {
+export class ImportedClusterCounter {
   counts: ImportedCounts;
   /** The points of the progress curve, one for each change of a count. */
   private points: CountPoint[] = [{ at: 0, stopped: 0, done: 0 }];
 
   constructor(
     private readonly scenario: ScenarioDoc,
-    from: ImportedCounter | null = null,
+    from: ImportedClusterCounter | null = null,
   ) {
     this.counts = from?.counts ?? firstCounts(scenario);
     if (from === null) return;
     this.points = from.points.slice();
   }
 
-  sample(world: World, gaps: readonly Interval[], rehearsal: RehearsalProgress | null): void {
+  sample(world: World, gaps: readonly GapInterval[], rehearsal: RehearsalProgress | null): void {
     const { scenario, counts: before } = this;
     const { now } = world;
     const { regions, leaders } = survey(world);
@@ -118,7 +118,7 @@ function survey(world: World): { regions: Region[]; leaders: Map<RegionId, Store
       if (isLeader) leaders.set(region.id, id);
   }
   const all = regionsOf(world);
-  const isCurrent = currentAmong(all);
+  const isCurrent = regionExistsAmong(all);
   const regions = [...all.values()].filter((region) => leaders.has(region.id) || isCurrent(region));
   return { regions: regions.sort((a, b) => a.id - b.id), leaders };
 }
@@ -133,14 +133,14 @@ function countStores(
     for (const { storeId } of peers) {
       const store = stores.get(storeId) ?? { id: storeId, replicas: 0, leaders: 0 };
       stores.set(storeId, store);
-      store.replicas += weightOf(scenario, id);
-      if (leaders.get(id) === storeId) store.leaders += weightOf(scenario, id);
+      store.replicas += realRegionCountOf(scenario, id);
+      if (leaders.get(id) === storeId) store.leaders += realRegionCountOf(scenario, id);
     }
   return [...stores.values()].sort((a, b) => a.id - b.id);
 }
 
 function weigh(regions: readonly { readonly id: RegionId }[], scenario: ScenarioDoc): number {
-  return regions.reduce((sum, { id }) => sum + weightOf(scenario, id), 0);
+  return regions.reduce((sum, { id }) => sum + realRegionCountOf(scenario, id), 0);
 }
 
 function outageAfter(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Basis, CHECKS, createChecks } from '../../checks/index.ts';
+import { SharedCheckState, CHECKS, createChecks } from '../../checks/index.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { english } from '../../model/words/index.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { engineOf, storyOf } from '../testing.ts';
-import { Judges } from './judges.ts';
+import { CheckRunner } from './judges.ts';
 
 const S = 1_000_000;
 
@@ -24,12 +24,12 @@ test.each([
     engine.advance(8 * S);
 
     const { config } = engine.doc;
-    const usual = Judges.of(Basis.of(config, true), CHECKS);
-    const basis = Basis.of(config, true);
+    const usual = CheckRunner.of(SharedCheckState.of(config, true), CHECKS);
+    const basis = SharedCheckState.of(config, true);
     const curious = createChecks(undefined, basis).map((check) =>
       Object.assign(check, { kinds: TRACE_KINDS }),
     );
-    const all = new Judges(basis, curious);
+    const all = new CheckRunner(basis, curious);
     for (const record of records) {
       usual.observe(record);
       all.observe(record);

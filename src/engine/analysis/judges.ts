@@ -1,9 +1,9 @@
 import type {
-  Arrival,
-  Basis,
+  TargetBacklog,
+  SharedCheckState,
   Check,
   CheckSpec,
-  Comparison,
+  KeyComparison,
   TargetComparison,
   Violation,
 } from '../../checks/index.ts';
@@ -14,9 +14,9 @@ import type { CheckReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
-import { put } from '../../model/words/statement.ts';
-import type { Vocabulary } from '../../model/words/statement.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
+import { formatStatement } from '../../model/words/statement.ts';
+import type { MessageTexts } from '../../model/words/statement.ts';
 
 /** The most violations of one check that are traced and kept, since a broken rule can cause one per write. The rest are only counted. */
 const VIOLATIONS_KEPT_MAX = 50;
@@ -31,7 +31,7 @@ type Readers = readonly (readonly Check[])[];
 /** What one check found after one action had forfeited its guarantee. */
 interface Consequence {
   readonly first: Violation;
-  readonly cause: Cause;
+  readonly cause: CausingCommand;
   readonly count: number;
 }
 
@@ -39,8 +39,8 @@ interface Consequence {
  * Runs the checks of a run and collects their findings. A check gets the kinds of record that it declares, and every record while its
  * `waits` is true.
  */
-export class Judges {
-  readonly basis: Basis;
+export class CheckRunner {
+  readonly basis: SharedCheckState;
   /** If true, findings count as violations even after an action has forfeited their guarantee. */
   isStrict = false;
   private readonly checks: readonly Check[];
@@ -53,15 +53,15 @@ export class Judges {
   /** New violations, to be traced after the record being observed. */
   private news: Violation[] = [];
 
-  constructor(basis: Basis, checks: readonly Check[]) {
+  constructor(basis: SharedCheckState, checks: readonly Check[]) {
     this.basis = basis;
     this.checks = checks;
     this.counts = checks.map(() => 0);
     this.waiters = checks.filter((check) => check.waits !== undefined);
   }
 
-  static of(basis: Basis, specs: readonly CheckSpec[]): Judges {
-    return new Judges(
+  static of(basis: SharedCheckState, specs: readonly CheckSpec[]): CheckRunner {
+    return new CheckRunner(
       basis,
       specs.map((spec) => spec.create(basis)),
     );
@@ -117,7 +117,7 @@ export class Judges {
   }
 
   /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
-  comparison(now: SimTime): Comparison | null {
+  comparison(now: SimTime): KeyComparison | null {
     for (const check of this.checks) if (check.comparison !== undefined) return check.comparison(now);
     return null;
   }
@@ -128,9 +128,9 @@ export class Judges {
     return [];
   }
 
-  /** Returns one `Arrival` for each changefeed that any check has information about. */
-  arrivals(now: SimTime): readonly Arrival[] {
-    const merged = new Map<ChangefeedId, Arrival>();
+  /** Returns one `TargetBacklog` for each changefeed that any check has information about. */
+  arrivals(now: SimTime): readonly TargetBacklog[] {
+    const merged = new Map<ChangefeedId, TargetBacklog>();
     for (const arrival of this.checks.flatMap((check) => check.arrivals?.(now) ?? []))
       merged.set(arrival.changefeed, { ...merged.get(arrival.changefeed), ...arrival });
     return [...merged.values()];
@@ -158,7 +158,7 @@ export class Judges {
   }
 
   /** Returns the report of each check. A check that applies only to some runs is left out if it evaluated nothing. */
-  reports(words: Vocabulary): CheckReport[] {
+  reports(words: MessageTexts): CheckReport[] {
     const judged = this.checks.filter(({ only, evaluations }) => only === undefined || evaluations > 0);
     return judged.map(({ id, evaluations }) => {
       const first = this.kept.find((violation) => violation.check === id) ?? null;
@@ -166,7 +166,8 @@ export class Judges {
         id,
         evaluations,
         violations: this.counts[this.checks.findIndex((check) => check.id === id)] ?? 0,
-        first: first === null ? null : { atMs: first.at / US_PER_MS, words: put(first.says, words) },
+        first:
+          first === null ? null : { atMs: first.at / US_PER_MS, words: formatStatement(first.says, words) },
       };
     });
   }
@@ -177,10 +178,10 @@ export class Judges {
     return (this.counts[at] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);
   }
 
-  clone(): Judges {
+  clone(): CheckRunner {
     const basis = this.basis.clone();
     const checks = this.checks.map((check) => check.clone(basis));
-    const copy = new Judges(basis, checks);
+    const copy = new CheckRunner(basis, checks);
     copy.isStrict = this.isStrict;
     copy.counts = this.counts.slice();
     copy.kept = this.kept;
@@ -205,7 +206,7 @@ export class Judges {
     return readers;
   }
 
-  private onConsequence(finding: Violation, cause: Cause): void {
+  private onConsequence(finding: Violation, cause: CausingCommand): void {
     const { consequences } = this;
     const place = consequences.findIndex(
       (each) => each.first.check === finding.check && each.cause.command === cause.command,

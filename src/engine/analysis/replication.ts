@@ -9,7 +9,7 @@ import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 const NO_TRAFFIC = { payloadBytes: 0, ackBytes: 0, heartbeatBytes: 0, snapshotBytes: 0, restBytes: 0 };
 
 /** Reports the replication traffic of upstream Regions, summed over the meters of all stores. */
-export function replicationOf(
+export function replicationReportOf(
   scenario: ScenarioDoc,
   world: World,
   targetLag: Quantiles | null,

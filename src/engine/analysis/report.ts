@@ -1,4 +1,4 @@
-import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import { describe } from '../../model/describe.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { Report } from '../../model/report.ts';
@@ -9,11 +9,11 @@ import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import { readerReports, withReadersLatency } from '../reads/index.ts';
-import { progressOf } from '../run/rehearsal.ts';
+import { rehearsalProgressOf } from '../run/rehearsal.ts';
 import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
-import { clients, unansweredIn } from '../servers/clients.ts';
-import { replicationOf } from './replication.ts';
+import { clients, unansweredAgesIn } from '../servers/clients.ts';
+import { replicationReportOf } from './replication.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { caveatWarnings, reportedCaveats, warningsOf } from './warnings.ts';
 
@@ -28,7 +28,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
   const { comparison } = standing;
   const { outcome, caveats } = outcomeOf(run, standing);
   const { damage, notJudged } = reportedCaveats(caveats, scenario);
-  const wrongTables = outcome.delivery.find(({ target }) => target === SECOND_CLUSTER)?.wrongTables;
+  const wrongTables = outcome.delivery.find(({ target }) => target === DOWNSTREAM_TARGET)?.wrongTables;
   const equal =
     comparison !== null &&
     comparison.missing + comparison.extra + comparison.stale === 0 &&
@@ -57,7 +57,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
       resolvedTsLag: quantilesOf(totals.resolvedLag),
       checkpointLag: quantilesOf(totals.checkpointLag),
     },
-    unanswered: quantilesOf(unansweredIn(world)),
+    unanswered: quantilesOf(unansweredAgesIn(world)),
     changefeeds: lagsOf(run),
     throughput: totals.throughput(),
     downstream:
@@ -72,7 +72,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
             equal,
           },
     traffic: traffic(world),
-    replication: replicationOf(scenario, world, quantilesOf(totals.targetLag)),
+    replication: replicationReportOf(scenario, world, quantilesOf(totals.targetLag)),
     operations: progress.operations,
     recovery: standing.recovery,
     rehearsal: rehearsalOf(run),
@@ -86,7 +86,7 @@ export function reportOf(run: Run, analysis: Analysis): Report {
 }
 
 function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['rehearsal'] {
-  const progress = progressOf(watch.rehearsal);
+  const progress = rehearsalProgressOf(watch.rehearsal);
   if (plan === undefined || progress === null) return null;
   const { lastAt, ...figures } = progress;
   return { ...figures, realS: (lastAt * plan.speedup) / US_PER_S, plan };

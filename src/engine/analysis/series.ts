@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import { Bucket, bytesPerWrite } from './bucket.ts';
-import type { Sent } from './bucket.ts';
+import type { TrafficTotals } from './bucket.ts';
 
 /** Above this many buckets, adjacent pairs are merged into buckets twice as long, since a chart has fewer pixels than that. */
 const BUCKETS_MAX = 4_096;
@@ -45,7 +45,7 @@ export class Series {
     this.at(at).atRiskUs = us;
   }
 
-  onSent(at: SimTime, sent: Sent): void {
+  onSent(at: SimTime, sent: TrafficTotals): void {
     this.at(at).sent = sent;
   }
 

@@ -1,25 +1,25 @@
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { Report } from '../../model/report.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** Counts and latencies over a whole run. Times are in µs. */
 export class Totals {
-  write = new Sketch();
+  write = new QuantileSketch();
   /** The latency of gets and of transactions' reads, except those of reader clients. */
-  read = new Sketch();
+  read = new QuantileSketch();
   gets = 0;
-  prePropose = new Sketch();
+  prePropose = new QuantileSketch();
   /** When the clients sent their first request (`beganAt`) and got their last answer (`endedAt`); −1 until then. */
   beganAt = -1;
   endedAt = -1;
   /** When YCSB first finished loading its records, and the operations answered until then, which throughput excludes. */
   load: { readonly endedAt: SimTime; readonly gets: number; readonly writes: number } | null = null;
-  cdc = new Sketch();
-  resolvedLag = new Sketch();
-  checkpointLag = new Sketch();
+  cdc = new QuantileSketch();
+  resolvedLag = new QuantileSketch();
+  checkpointLag = new QuantileSketch();
   /** The time from a leader's append until the entry is on the disk of a replica in another zone. */
-  targetLag = new Sketch();
+  targetLag = new QuantileSketch();
 
   clone(): Totals {
     const copy = new Totals();

@@ -1,5 +1,5 @@
-import { Sketch } from '../../base/sketch.ts';
-import type { Basis } from '../../checks/index.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
+import type { SharedCheckState } from '../../checks/index.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import { isReader } from '../../model/reads.ts';
@@ -29,13 +29,13 @@ export class TransactionMeter {
   private hasAny = false;
   private committed = { onePc: 0, async: 0, twoPc: 0 };
   private aborted = { conflict: 0, deadlock: 0, lockTimeout: 0, lockLost: 0, other: 0 };
-  private lockWait = new Sketch();
+  private lockWait = new QuantileSketch();
   /** For each transaction that is waiting for a lock, by start ts: the key, and when the wait first began. */
   private waiting = new Map<Ts, { readonly key: string; readonly since: SimTime }>();
   private named: readonly Named[] = [];
   private holds = new Map<Ts, Hold>();
 
-  observe(record: TraceRecord, steps: Basis['txns']): void {
+  observe(record: TraceRecord, steps: SharedCheckState['txns']): void {
     const { at, event } = record;
     if (this.named.length > 0) this.observeLocks(record, steps);
     switch (event.kind) {
@@ -142,7 +142,7 @@ export class TransactionMeter {
     this.waiting.delete(startTs);
   }
 
-  private observeLocks(record: TraceRecord, steps: Basis['txns']): void {
+  private observeLocks(record: TraceRecord, steps: SharedCheckState['txns']): void {
     steps.observe(record, ({ kind, key, startTs }, { at }) => {
       let hold = this.holds.get(startTs);
       if (kind === 'txn.prewrite-proposed' && this.named.some((each) => each.startTs === startTs)) {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf, scripted } from '../testing.ts';
+import { engineOf, playScript } from '../testing.ts';
 
 const SKIP = 'resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now';
 
 describe('damage that the user chose', () => {
   it('of a skip is the keys that the downstream cluster lacks', () => {
-    const engine = scripted('dr-nothing', 12, ['2.5s pauseChangefeed changefeed=cf-1', `7.9s ${SKIP}`]);
+    const engine = playScript('dr-nothing', 12, ['2.5s pauseChangefeed changefeed=cf-1', `7.9s ${SKIP}`]);
     const { ok, damage, downstream, warnings } = engine.report();
     expect(ok).toBe(true);
     expect(downstream).toMatchObject({ equal: false, compared: 10, stale: 6 });
@@ -17,14 +17,14 @@ describe('damage that the user chose', () => {
 
   it('is the same when a changefeed is removed and made again later', () => {
     const again = '7.9s createChangefeed changefeed=cf-1';
-    const report = scripted('dr-nothing', 12, ['2.5s removeChangefeed changefeed=cf-1', again]).report();
+    const report = playScript('dr-nothing', 12, ['2.5s removeChangefeed changefeed=cf-1', again]).report();
     expect(report).toMatchObject({ ok: true, downstream: { equal: false } });
     expect(report.damage).toMatchObject([{ cause: `at=${again}`, size: report.downstream?.stale }]);
   });
 
   it('of a skip into a topic is the changes left out, and the views that read it', () => {
     const script = ['2s pauseChangefeed changefeed=cf-1', `4s ${SKIP}`];
-    const { ok, damage } = scripted('ckpt-whole-way', 7, script).report();
+    const { ok, damage } = playScript('ckpt-whole-way', 7, script).report();
     expect(ok).toBe(true);
     expect(damage.map(({ check, unit, cause }) => [check, unit, cause])).toEqual([
       ['target-completeness', 'changes', `at=4s ${SKIP}`],
@@ -36,7 +36,10 @@ describe('damage that the user chose', () => {
     const skipped = (startTs: string) => {
       const sink = 'kafka://kafka-1:9092/bank?protocol=canal-json';
       const again = `2s createChangefeed changefeed=cf-2 startTs=${startTs} sink=${sink}`;
-      const report = scripted('mq-consumer', 3.5, ['1.5s removeChangefeed changefeed=cf-1', again]).report();
+      const report = playScript('mq-consumer', 3.5, [
+        '1.5s removeChangefeed changefeed=cf-1',
+        again,
+      ]).report();
       expect(report.ok).toBe(true);
       return report.damage.filter(({ check }) => check === 'target-completeness');
     };
@@ -51,14 +54,14 @@ describe('damage that the user chose', () => {
     ['dr-redo', 'redo-coverage'],
   ])('names a second changefeed over the same keys in %s', (story, check) => {
     const second = '3.2s createChangefeed changefeed=cf-2';
-    const { ok, damage } = scripted(story, 6, [second]).report();
+    const { ok, damage } = playScript(story, 6, [second]).report();
     expect(ok).toBe(true);
     expect(damage).toContainEqual(expect.objectContaining({ check, cause: `at=${second}` }));
   });
 
   it('is none after a plain pause', () => {
     const script = ['1s pauseChangefeed changefeed=cf-1', '2s resumeChangefeed changefeed=cf-1'];
-    expect(scripted('dr-nothing', 4, script).report()).toMatchObject({ damage: [], warnings: [] });
+    expect(playScript('dr-nothing', 4, script).report()).toMatchObject({ damage: [], warnings: [] });
   });
 });
 
@@ -97,7 +100,7 @@ describe('no figure is invented', () => {
 
   it('for a switchover that still waits', () => {
     const script = ['2.9s pause process=r-store-101', '3s switchover'];
-    const { recovery } = scripted('dr-switchover', 5, script).report();
+    const { recovery } = playScript('dr-switchover', 5, script).report();
     expect(recovery).toMatchObject({ way: 'switchover', rtoMs: null, rpoMs: 0, lostTxns: 0, tornTxns: 0 });
   });
 });

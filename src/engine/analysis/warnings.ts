@@ -5,15 +5,15 @@ import type { CaveatReport, Report } from '../../model/report.ts';
 import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import { counted, span } from '../../model/words/amounts.ts';
+import { countWithNoun, formatRoundedMs } from '../../model/words/amounts.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { filterWarnings } from '../../scenario/document/filters.ts';
 import { sinkWarnings } from '../../scenario/document/sinks.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { futile } from '../actions/futile.ts';
+import { whyFaultIsFutile } from '../actions/futile.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import { readerWarnings } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
@@ -30,25 +30,27 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
     ),
   );
   for (const command of scenario.commands.slice(0, conductor.executed)) {
-    const reason = futile(withRolesFilled(command, world), world);
+    const reason = whyFaultIsFutile(withRolesFilled(command, world), world);
     if (reason !== null)
       warnings.push(
-        `${formatTimed({ at: command.at, action: command })} changed nothing: ${put(reason, english)}`,
+        `${formatTimed({ at: command.at, action: command })} changed nothing: ${formatStatement(reason, english)}`,
       );
   }
   for (const { at, action, reason } of conductor.discouraged)
-    warnings.push(`${formatTimed({ at, action })} would be refused as a new action: ${put(reason, english)}`);
+    warnings.push(
+      `${formatTimed({ at, action })} would be refused as a new action: ${formatStatement(reason, english)}`,
+    );
   warnings.push(...notCarriedOut.map((each) => commandWarning(each, scenario)));
   for (const { store, replicas, sinceUs, reason } of conductor.lost
     ? []
     : pdOf(world).state.stalled(world.now))
     warnings.push(
-      `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${put(reason, english)}`}`,
+      `store ${store} is Offline and has made no progress since ${formatMoment(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${formatStatement(reason, english)}`}`,
     );
   if (!conductor.lost) warnings.push(...slowStoreWarning(run));
   for (const each of delivery)
     if (each.kind === 'changefeed' && isStuck(each)) warnings.push(stuckWarning(each));
-  if (hasReaders(scenario)) warnings.push(...readerWarnings(run, (cause) => put(cause, english)));
+  if (hasReaders(scenario)) warnings.push(...readerWarnings(run, (cause) => formatStatement(cause, english)));
   warnings.push(...sinkWarnings(scenario, conductor.executed));
   warnings.push(...filterWarnings(scenario, conductor.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
@@ -82,7 +84,7 @@ export function caveatWarnings(caveats: readonly Caveat[], scenario: ScenarioDoc
     .filter(({ why }) => why !== 'memory')
     .flatMap((caveat) =>
       UNPREFIXED.has(caveat.says[0])
-        ? [put(caveat.says, english)]
+        ? [formatStatement(caveat.says, english)]
         : caveatLines(reportedCaveats([caveat], scenario)),
     );
 }
@@ -94,7 +96,7 @@ export function reportedCaveats(
 ): Pick<Report, 'damage' | 'notJudged'> {
   const worded = ({ check, size, unit, keys, says }: Caveat): CaveatReport => ({
     ...{ check, size, unit, keys },
-    words: put(says, english),
+    words: formatStatement(says, english),
   });
   const typed = ({ cause }: Caveat): string | null => {
     const command = scenario.commands[cause?.command ?? -1];
@@ -117,19 +119,19 @@ function commandWarning(
   const action = commands[command ?? -1];
   const what =
     action === undefined
-      ? `the order at ${formatMoment(Math.round(atMs * US_PER_MS))} to ${put(says, english)}`
+      ? `the order at ${formatMoment(Math.round(atMs * US_PER_MS))} to ${formatStatement(says, english)}`
       : formatTimed({ at: action.at, action });
-  return `${what} was not carried out${state === 'waiting' ? ' yet' : ''}: ${put(why, english)}`;
+  return `${what} was not carried out${state === 'waiting' ? ' yet' : ''}: ${formatStatement(why, english)}`;
 }
 
 function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {
-  const lag = `${span(lagMs ?? 0)} behind`;
+  const lag = `${formatRoundedMs(lagMs ?? 0)} behind`;
   const since = `since ${formatMoment(Math.round((sinceMs ?? 0) * US_PER_MS))}`;
-  const reason = why === null ? '' : `: ${put(why, english)}`;
+  const reason = why === null ? '' : `: ${formatStatement(why, english)}`;
   if (sinceMs === null) return `changefeed ${id} is ${lag}${reason}`;
   if (state !== 'behind')
     return `changefeed ${id} has been in the state ${state} ${since}, and is ${lag}${reason}`;
-  return `changefeed ${id} has been in error ${since}, with ${counted(restarts, 'restart')}, and is ${lag}${reason}`;
+  return `changefeed ${id} has been in error ${since}, with ${countWithNoun(restarts, 'restart')}, and is ${lag}${reason}`;
 }
 
 /** Returns one warning for all the outages, which describes the longest. */

@@ -1,4 +1,4 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -21,7 +21,7 @@ interface Proposed {
  * is forgotten once its log index has been applied.
  */
 export class WriteTracker {
-  private readonly regions = new Map<RegionId, InFlight<number, Proposed>>();
+  private readonly regions = new Map<RegionId, InFlightMap<number, Proposed>>();
 
   /** `visit` is called for each write that takes effect with this event. */
   observe(event: TraceEvent, visit: (write: EffectiveWrite) => void): void {
@@ -43,7 +43,7 @@ export class WriteTracker {
     const copy = new WriteTracker();
     for (const [id, entries] of this.regions) {
       // Copy each entry's list of writes, because it still grows while the request is being proposed.
-      const copied = new InFlight<number, Proposed>();
+      const copied = new InFlightMap<number, Proposed>();
       for (const [index, { term, writes }] of entries) copied.set(index, { term, writes: writes.slice() });
       copy.regions.set(id, copied);
     }
@@ -53,7 +53,7 @@ export class WriteTracker {
   private onProposed(event: EventOf<'raw.proposed'>): void {
     let region = this.regions.get(event.region);
     if (region === undefined) {
-      region = new InFlight();
+      region = new InFlightMap();
       this.regions.set(event.region, region);
     }
     const write: EffectiveWrite = {

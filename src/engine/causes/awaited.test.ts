@@ -7,9 +7,9 @@ import { composeTs } from '../../model/ts.ts';
 import type { OpenTxn } from '../../model/txn.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
-import { ofAwaited, ofLock } from './awaited.ts';
-import type { Present } from './present.ts';
-import { amend, brief, NO_CHANGEFEED, scriptsOn, tinyScenario } from './testing.ts';
+import { awaitedObstacle, lockObstacle } from './awaited.ts';
+import type { RunMoment } from './present.ts';
+import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { Script } from './testing.ts';
 
 const READER = { kind: 'reads', az: 'az-3', threads: 1, startAtUs: '500s' };
@@ -19,7 +19,7 @@ const workload = [
   { ...READER, id: 'follower', replicaRead: 'follower' },
   { ...READER, id: 'stale', replicaRead: 'leader', stalenessUs: '3s' },
 ];
-const after = scriptsOn(tinyScenario(NO_CHANGEFEED, { workload }), S);
+const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED, { workload }), S);
 
 const WRITE = {
   on: 'region',
@@ -34,7 +34,7 @@ const READ = { ...WRITE, isRead: true };
 const PD = { on: 'pd', member: 'pd-1', sentAt: 0, isBackingOff: false } as const;
 
 const causeOf = (awaited: AwaitedReply, ...script: Script) =>
-  brief(ofAwaited('client-1', [awaited], after(...script)));
+  formatCause(awaitedObstacle('client-1', [awaited], after(...script)));
 
 test('a backoff is the cause only where nothing else is in the way', () => {
   expect([causeOf(PD), causeOf(WRITE)]).toEqual([null, null]);
@@ -62,7 +62,7 @@ describe('a reader', () => {
 
   test('needs its own way to the leader only if it may read no follower', () => {
     const causes = ['reader-leader', 'reader-follower', 'reader-stale'].map((reader) =>
-      brief(ofAwaited(reader, [{ ...READ, store: null }], after(CUT(reader)))),
+      formatCause(awaitedObstacle(reader, [{ ...READ, store: null }], after(CUT(reader)))),
     );
     expect(causes).toEqual([
       'region 1 > link-cut reader-leader store-1 (heal)',
@@ -71,14 +71,14 @@ describe('a reader', () => {
     ]);
   });
 
-  const atFollower = (at: Present) =>
-    brief(ofAwaited('reader-follower', [{ ...READ, store: 'store-3' }], at));
+  const atFollower = (at: RunMoment) =>
+    formatCause(awaitedObstacle('reader-follower', [{ ...READ, store: 'store-3' }], at));
 
   test('waits for its follower to reach the leader, and to apply what that has', () => {
     expect(atFollower(after(CUT('reader-follower')))).toBeNull();
     expect(atFollower(after(CUT('store-3')))).toBe('region 1 > link-cut store-3 store-1 (timeout)');
     const behind = after();
-    amend(storeActor(behind.world.process('store-3')), 'replica', { appliedIndex: 0 });
+    overrideResult(storeActor(behind.world.process('store-3')), 'replica', { appliedIndex: 0 });
     expect(atFollower(behind)).toBe('region 1 > applying store-3 1 (step)');
   });
 });
@@ -98,20 +98,20 @@ describe('a lock', () => {
     });
     return at;
   }
-  function rootOf(at: Present) {
-    const { chain, ...found } = must(ofLock('a', START_TS, at), 'cause');
-    return brief({ ...found, chain: chain.filter(([kind]) => kind !== 'via.lock') });
+  function rootOf(at: RunMoment) {
+    const { chain, ...found } = must(lockObstacle('a', START_TS, at), 'cause');
+    return formatCause({ ...found, chain: chain.filter(([kind]) => kind !== 'via.lock') });
   }
 
   test('that is gone leaves only the backoff', () => {
     expect(causeOf(LOCK)).toBe('backoff client-1 (retry)');
-    expect(ofLock('a', composeTs(401, 0), locked([]))).toBeNull();
-    expect(ofLock('a', START_TS, locked([], {}, 'kill process=store-1'))).toBeNull();
+    expect(lockObstacle('a', composeTs(401, 0), locked([]))).toBeNull();
+    expect(lockObstacle('a', START_TS, locked([], {}, 'kill process=store-1'))).toBeNull();
   });
 
   test('is as old as its start ts', () => {
     // PD's clock is a few milliseconds off, so the time is only approximate.
-    expect(ofLock('a', START_TS, locked(null))?.chain).toEqual([
+    expect(lockObstacle('a', START_TS, locked(null))?.chain).toEqual([
       ['via.lock', 'a', 1, 1, expect.closeTo(400 * MS, -4)],
     ]);
   });

@@ -14,12 +14,34 @@ import { readerActor } from '../reads/readers.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 import { waitsAtStores } from '../servers/transactions.ts';
-import { endedBy, finding, heaviest, ifStopOr, lightest, via, WEIGHT_US, work } from './finding.ts';
-import type { Finding, Found } from './finding.ts';
-import { between, ofDisk, ofProcess, ofRefusal, ofWorker } from './obstacles.ts';
-import { ofPd } from './pd.ts';
-import type { Present } from './present.ts';
-import { ofApplying, ofMerge, ofOutdated, ofRequest, ofWriting, regionLeadership } from './region.ts';
+import {
+  endedBy,
+  obstacleFrom,
+  heaviest,
+  ifLateOrStop,
+  lightest,
+  withChainLink,
+  WEIGHT_US,
+  normalWork,
+} from './finding.ts';
+import type { WaitObstacle, MaybeObstacle } from './finding.ts';
+import {
+  roundTripObstacle,
+  diskObstacle,
+  processObstacle,
+  refusalObstacle,
+  workerObstacle,
+} from './obstacles.ts';
+import { pdRequestObstacle } from './pd.ts';
+import type { RunMoment } from './present.ts';
+import {
+  applyObstacle,
+  mergeObstacle,
+  staleEpochObstacle,
+  requestObstacle,
+  writeObstacle,
+  regionLeadership,
+} from './region.ts';
 
 /** The most locks followed through transactions that wait for each other, since a person has to read the chain. */
 const LOCKS_MAX = 4;
@@ -28,28 +50,31 @@ const LOCKS_MAX = 4;
 type Holders = readonly Ts[];
 
 /** Returns the worst obstacle to the replies that `asker` awaits. */
-export function ofAwaited(
+export function awaitedObstacle(
   asker: ProcessId,
   all: readonly AwaitedReply[],
-  at: Present,
+  at: RunMoment,
   locks: Holders = [],
-): Found {
+): MaybeObstacle {
   return heaviest(...all.map((each) => ofOne(asker, each, at, locks)));
 }
 
-function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: Holders): Found {
+function ofOne(asker: ProcessId, awaited: AwaitedReply, at: RunMoment, locks: Holders): MaybeObstacle {
   switch (awaited.on) {
     case 'pd':
-      return heaviest(ofPd(asker, awaited.member, at), awaited.isBackingOff ? backoff(asker) : null);
+      return heaviest(
+        pdRequestObstacle(asker, awaited.member, at),
+        awaited.isBackingOff ? backoff(asker) : null,
+      );
     case 'region':
       return ofCall(asker, awaited, at);
     case 'lock':
-      return ofLock(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
+      return lockObstacle(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
     case 'grant':
       return heaviest(
         ...lockWaitsOf(at)
           .filter(({ startTs }) => startTs === awaited.startTs)
-          .map(({ key, holderTs }) => ofLock(key, holderTs, at, locks)),
+          .map(({ key, holderTs }) => lockObstacle(key, holderTs, at, locks)),
       );
     case 'target':
       return ofTarget(asker, awaited, at);
@@ -58,39 +83,39 @@ function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: Hold
   }
 }
 
-function lockWaitsOf(at: Present): readonly LockWaitRow[] {
+function lockWaitsOf(at: RunMoment): readonly LockWaitRow[] {
   return at.once('lock waits', () => waitsAtStores(at.world));
 }
 
-function backoff(asker: ProcessId): Finding {
-  return { ...work(['cause.backoff', asker], [asker]), end: 'retry' };
+function backoff(asker: ProcessId): WaitObstacle {
+  return { ...normalWork(['cause.backoff', asker], [asker]), end: 'retry' };
 }
 
 function ofCall(
   asker: ProcessId,
   { key, pd, store, region: routed, isRead }: Extract<AwaitedReply, { on: 'region' }>,
-  at: Present,
-): Found {
+  at: RunMoment,
+): MaybeObstacle {
   const region = at.regions(at.world.process(pd).cluster).find(key)?.region;
   const waiting = store === null ? backoff(asker) : null;
   if (region === undefined) return waiting;
   // A read needs no disk, but waits for entries that are committed and not yet applied.
   const atLeader = (leader: ProcessId) =>
     isRead
-      ? heaviest(ofApplying(leader, region.id, at), ofMerge(leader, region.id, at))
+      ? heaviest(applyObstacle(leader, region.id, at), mergeObstacle(leader, region.id, at))
       : ofWritingOnce(leader, region, at);
   const { leader } = regionLeadership(region, at);
   const found =
     isRead && leader !== null && mayReadFollowers(asker, at)
       ? ofReplicaRead(asker, store, leader, region, at)
-      : ofRequest(asker, store, region, at, atLeader);
+      : requestObstacle(asker, store, region, at, atLeader);
   // A former leader rejects a write only once its storage worker reaches it.
-  const queued = isRead || store === null ? null : ofWorker(store, STORAGE_LANE, routed, at);
-  const astray = endedBy('timeout', heaviest(ofOutdated(store, routed, at), queued));
-  return via(['via.region', region.id], heaviest(found, astray, waiting));
+  const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, at);
+  const astray = endedBy('timeout', heaviest(staleEpochObstacle(store, routed, at), queued));
+  return withChainLink(['via.region', region.id], heaviest(found, astray, waiting));
 }
 
-function mayReadFollowers(client: ProcessId, { world }: Present): boolean {
+function mayReadFollowers(client: ProcessId, { world }: RunMoment): boolean {
   const policy = isReader(client) ? readerActor(world.process(client)).reads.policy : null;
   return policy !== null && (policy.replicaRead !== 'leader' || policy.stalenessUs > 0);
 }
@@ -104,71 +129,75 @@ function ofReplicaRead(
   store: ProcessId | null,
   leader: ProcessId,
   { id, peers }: Region,
-  at: Present,
-): Found {
+  at: RunMoment,
+): MaybeObstacle {
   const ofReplica = (each: ProcessId) =>
-    heaviest(between(reader, each, at), between(each, leader, at), ofApplying(each, id, at));
+    heaviest(
+      roundTripObstacle(reader, each, at),
+      roundTripObstacle(each, leader, at),
+      applyObstacle(each, id, at),
+    );
   const best = lightest(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
   if (store === null) return best;
   const isBehind = appliedAt(store, id, at) < appliedAt(leader, id, at);
   return heaviest(
     endedBy('timeout', ofReplica(store)),
     best,
-    isBehind ? work(['cause.applying', store, id], [store]) : null,
+    isBehind ? normalWork(['cause.applying', store, id], [store]) : null,
   );
 }
 
-function appliedAt(store: ProcessId, region: RegionId, { world }: Present): number {
+function appliedAt(store: ProcessId, region: RegionId, { world }: RunMoment): number {
   return storeActor(world.process(store)).replica(region)?.appliedIndex ?? 0;
 }
 
 /** Returns what keeps the transaction that holds a lock from ending; null if the lock is gone. */
-export function ofLock(key: string, startTs: Ts, at: Present, locks: Holders = []): Found {
+export function lockObstacle(key: string, startTs: Ts, at: RunMoment, locks: Holders = []): MaybeObstacle {
   return at.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, at, locks));
 }
 
-function followLock(key: string, startTs: Ts, at: Present, locks: Holders): Found {
+function followLock(key: string, startTs: Ts, at: RunMoment, locks: Holders): MaybeObstacle {
   const { world } = at;
   for (const process of world.allProcesses()) {
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
     if (led?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - at.ageUs(startTs));
-    const abandoned = finding(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
+    const abandoned = obstacleFrom(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
     // Ending the transaction needs the Regions of both this lock and its primary.
     const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, at),
     );
     const found = heaviest(ofHolder(key, startTs, since, at, locks) ?? abandoned, ...regions);
-    return via(['via.lock', key, led.region, storeActor(process).storeId, since], found);
+    return withChainLink(['via.lock', key, led.region, storeActor(process).storeId, since], found);
   }
   return null;
 }
 
-function ofWritingKey(key: string, cluster: ClusterName, at: Present): Found {
+function ofWritingKey(key: string, cluster: ClusterName, at: RunMoment): MaybeObstacle {
   const region = at.regions(cluster).find(key)?.region;
   if (region === undefined) return null;
   const { leader, lost } = regionLeadership(region, at);
   return leader === null ? lost : ofWritingOnce(leader, region, at);
 }
 
-function ofWritingOnce(leader: ProcessId, region: Region, at: Present): Found {
-  return at.once(`writing ${leader} ${region.id}`, () => ofWriting(leader, region, at));
+function ofWritingOnce(leader: ProcessId, region: Region, at: RunMoment): MaybeObstacle {
+  return at.once(`writing ${leader} ${region.id}`, () => writeObstacle(leader, region, at));
 }
 
 /**
  * Returns what delays the transaction that holds a lock; null if no client runs it any more. Other transactions end a stuck one once its
  * locks have expired.
  */
-function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: Holders): Found {
+function ofHolder(key: string, startTs: Ts, since: SimTime, at: RunMoment, locks: Holders): MaybeObstacle {
   for (const process of clientProcesses(at.world)) {
     const { id } = process;
     const client = clientActor(process);
     const awaited = client.awaitedByTransaction(startTs);
     if (awaited === null) continue;
-    if (locks.includes(startTs)) return finding(['cause.deadlock', key], [id], { end: 'timeout' });
+    if (locks.includes(startTs)) return obstacleFrom(['cause.deadlock', key], [id], { end: 'timeout' });
     const stuck =
-      ofProcess(id, at) ??
-      (locks.length < LOCKS_MAX ? ofAwaited(id, awaited, at, [...locks, startTs]) : null);
+      processObstacle(id, at) ??
+      (locks.length < LOCKS_MAX ? awaitedObstacle(id, awaited, at, [...locks, startTs]) : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
       stuck !== null && needsAction(stuck) && stuck.end !== 'commit' ? endedBy('lock-ttl', stuck) : stuck;
@@ -182,12 +211,13 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: 
  * Describes a held lock as an obstacle. A workload's transaction holds its locks for milliseconds, but a named transaction is a cause in
  * its own right.
  */
-function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): Finding {
+function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): WaitObstacle {
   const name = txn?.name ?? null;
   if (txn === null || name === null)
-    return finding(['cause.lock-held', key, client], [client], { since, weightUs: WEIGHT_US.work });
-  if (txn.phase === 'idle') return finding(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
-  return finding(
+    return obstacleFrom(['cause.lock-held', key, client], [client], { since, weightUs: WEIGHT_US.work });
+  if (txn.phase === 'idle')
+    return obstacleFrom(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
+  return obstacleFrom(
     isCommitting(txn) ? ['cause.txn-commits', name, txn.keys] : ['cause.txn-holds', name, key],
     [client],
     { since },
@@ -197,22 +227,22 @@ function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimT
 function ofTarget(
   asker: ProcessId,
   { server, error, retryAt }: Extract<AwaitedReply, { on: 'target' }>,
-  at: Present,
-): Found {
-  const way = ofServer(asker, server, at);
+  at: RunMoment,
+): MaybeObstacle {
+  const way = serverObstacle(asker, server, at);
   if (error?.[0] === 'sink.error') {
-    const refusal = ofRefusal(server, error[1], retryAt, at);
-    return heaviest(way, ifStopOr(retryAt !== null, refusal));
+    const refusal = refusalObstacle(server, error[1], retryAt, at);
+    return heaviest(way, ifLateOrStop(retryAt !== null, refusal));
   }
   return heaviest(
     way,
     retryAt === null
       ? null
-      : finding(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),
+      : obstacleFrom(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),
   );
 }
 
 /** Returns what keeps `asker` from writing to a server with one disk. */
-export function ofServer(asker: ProcessId, server: ProcessId, at: Present): Found {
-  return heaviest(between(asker, server, at), ofDisk(server, at));
+export function serverObstacle(asker: ProcessId, server: ProcessId, at: RunMoment): MaybeObstacle {
+  return heaviest(roundTripObstacle(asker, server, at), diskObstacle(server, at));
 }

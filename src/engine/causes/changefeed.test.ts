@@ -3,26 +3,32 @@ import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { composeTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { CaptureWaits, OwnerWaits, SpanWaits } from '../../systems/ticdc/index.ts';
-import type { Condition } from '../outcome/positions.ts';
+import type { ChangefeedCondition } from '../outcome/positions.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
-import { ownership } from './captures.ts';
-import { changefeedCause, isStartDelayed, lateUsOf, ofChangefeed, ofPreparing } from './changefeed.ts';
-import type { Present } from './present.ts';
-import { amend, brief, scriptsOn, SETTLED_AT, tinyScenario } from './testing.ts';
+import { captureOwnership } from './captures.ts';
+import {
+  changefeedCause,
+  isStartDelayed,
+  lateUsOf,
+  changefeedObstacle,
+  preparingObstacle,
+} from './changefeed.ts';
+import type { RunMoment } from './present.ts';
+import { overrideResult, formatCause, scriptRunnerFor, SETTLED_AT, tinyScenario } from './testing.ts';
 
-const after = scriptsOn(tinyScenario());
+const after = scriptRunnerFor(tinyScenario());
 const SINK = 'kafka://kafka-1:9092/t?protocol=canal-json';
-const withSink = scriptsOn(tinyScenario({ changefeeds: [{ id: 'cf', spans: 2, sink: SINK }] }));
+const withSink = scriptRunnerFor(tinyScenario({ changefeeds: [{ id: 'cf', spans: 2, sink: SINK }] }));
 const FIRST = 'span [−∞, n) capture-a';
 const SECOND = 'span [n, +∞) capture-b';
 
-const causeIn = (at: Present) => brief(ofChangefeed('cf', at));
-const captureOf = (at: Present, id: string) => captureActor(at.world.process(id));
+const causeIn = (at: RunMoment) => formatCause(changefeedObstacle('cf', at));
+const captureOf = (at: RunMoment, id: string) => captureActor(at.world.process(id));
 
-function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): Present {
+function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): RunMoment {
   const own = must(captureOf(at, 'capture-a').waits('cf').owner, 'owner');
-  amend(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
+  overrideResult(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
   return at;
 }
 
@@ -30,9 +36,9 @@ function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after
  * Gives the span of `capture-b` these waits, or removes it if `changes` is null. With `isSlowest` this span holds the checkpoint back,
  * otherwise the other span.
  */
-function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): Present {
+function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): RunMoment {
   const { spans } = captureOf(at, 'capture-b').waits('cf');
-  amend(captureOf(at, 'capture-b'), 'waits', {
+  overrideResult(captureOf(at, 'capture-b'), 'waits', {
     spans: changes === null ? [] : spans.map((span) => ({ ...span, ...changes })),
   });
   const checkpointOf = (i: number) => composeTs((i === 1) === isSlowest ? 1 : 2, 0);
@@ -65,7 +71,7 @@ describe('a changefeed is late', () => {
       'slow-link from=capture-a to=capture-b',
       'kill process=client-1',
     ];
-    expect(lines.map((line) => brief(changefeedCause('cf', 0, after(line))))).toEqual([
+    expect(lines.map((line) => formatCause(changefeedCause('cf', 0, after(line))))).toEqual([
       `${SECOND} > down capture-b (lease)`,
       null,
       null,
@@ -87,7 +93,7 @@ describe('a changefeed is late', () => {
   });
 
   test('in its start after the usual lag and three ticks of the owner, or if its path has stopped', () => {
-    const early = scriptsOn(tinyScenario(), S);
+    const early = scriptRunnerFor(tinyScenario(), S);
     const usualUs = lateUsOf('cf', early()) + 3 * tinyScenario().config.ticdc.ownerTickUs;
     const moments = [early(usualUs - S), early(usualUs - S + 1), early('kill process=capture-a')];
     expect(moments.map((at) => isStartDelayed('cf', at))).toEqual([false, true, true]);
@@ -95,7 +101,7 @@ describe('a changefeed is late', () => {
 });
 
 describe('its state', () => {
-  function inState(state: string, error: Condition['error'], at = withSink()) {
+  function inState(state: string, error: ChangefeedCondition['error'], at = withSink()) {
     at.run.watch.positions.conditions.set('cf', {
       state,
       reason: ['feed.created'],
@@ -103,7 +109,7 @@ describe('its state', () => {
       error,
       restarts: 0,
     });
-    return brief(changefeedCause('cf', 0, at));
+    return formatCause(changefeedCause('cf', 0, at));
   }
   const REFUSED = ['feed.sink-failed', 'capture-b#1', ['sink.error', 'Full']] as const;
 
@@ -140,21 +146,21 @@ describe('its owner', () => {
     [['kill process=capture-a', 'kill process=capture-b'], null, 'down capture-a, capture-b (restart)'],
     [['kill process=etcd-1'], null, 'etcd > down etcd-1 (restart)'],
   ])('needs its session, and etcd: %j', (script, owner, lost) => {
-    const found = ownership('cf', after(...script));
-    expect([found.owner, brief(found.lost)]).toEqual([owner, lost]);
+    const found = captureOwnership('cf', after(...script));
+    expect([found.owner, formatCause(found.lost)]).toEqual([owner, lost]);
   });
 
   test('is replaced when its lease runs out, and is not there before a capture has joined', () => {
-    const endsAt = ownership('cf', after('kill process=capture-a')).lost?.endsAt ?? NaN;
+    const endsAt = captureOwnership('cf', after('kill process=capture-a')).lost?.endsAt ?? NaN;
     expect([endsAt > SETTLED_AT, endsAt <= SETTLED_AT + 10 * S]).toEqual([true, true]);
-    expect(brief(ownership('cf', scriptsOn(tinyScenario(), 0)()).lost)).toBe(
+    expect(formatCause(captureOwnership('cf', scriptRunnerFor(tinyScenario(), 0)()).lost)).toBe(
       'owner > joining capture-a (step)',
     );
   });
 
   test('is starting until it runs the changefeed, all captures have reported, and each span has a holder', () => {
     const idle = after();
-    amend(captureOf(idle, 'capture-a'), 'waits', { owner: null } satisfies Partial<CaptureWaits>);
+    overrideResult(captureOf(idle, 'capture-a'), 'waits', { owner: null } satisfies Partial<CaptureWaits>);
     const unassigned = withOwner(() => ({ spans: [{ span: 's', holders: [], checkpoint: TS_ZERO }] }));
     const STARTING = 'owner-starting capture-a (step)';
     expect([idle, withOwner(() => ({ unreported: ['capture-b#1'] })), unassigned].map(causeIn)).toEqual([
@@ -167,7 +173,7 @@ describe('its owner', () => {
   test('names the span with the oldest checkpoint, of several that wait alike', () => {
     const spans = [2, 1, 3].map((ms) => ({ span: `s${ms}`, holders: [], checkpoint: composeTs(ms, 0) }));
     expect(
-      ofChangefeed(
+      changefeedObstacle(
         'cf',
         withOwner(() => ({ spans })),
       )?.chain,
@@ -178,7 +184,7 @@ describe('its owner', () => {
     const awaited = [{ on: 'target', server: 'kafka-1', error: null, retryAt: null }] as const;
     const ddl = { verb: 'DROP', table: 't', since: 0, isPostponed: false, awaited };
     expect(
-      ofChangefeed(
+      changefeedObstacle(
         'cf',
         withOwner(() => ({ ddl }), withSink()),
       ),
@@ -186,7 +192,7 @@ describe('its owner', () => {
   });
 
   test('is catching up only if the checkpoint has just moved, or every span is resolved beyond it', () => {
-    const stalled = (at: Present) => {
+    const stalled = (at: RunMoment) => {
       at.run.watch.positions.changefeeds.set('cf', {
         checkpoint: composeTs(1, 0),
         resolved: TS_ZERO,
@@ -246,8 +252,8 @@ describe('a span', () => {
   test('that is being prepared names its scan only once the takeover is slow', () => {
     const preparing = (ms: number, state: SpanWaits['state'] = 'Preparing') => {
       const at = withSpan({ state, since: SETTLED_AT - ms * MS });
-      amend(storeActor(at.world.process('store-2')), 'resolverWaits', { scanSince: SETTLED_AT });
-      return ofPreparing('cf', 'capture-b', at)?.says[0];
+      overrideResult(storeActor(at.world.process('store-2')), 'resolverWaits', { scanSince: SETTLED_AT });
+      return preparingObstacle('cf', 'capture-b', at)?.says[0];
     };
     expect([preparing(600), preparing(601), preparing(601, 'Replicating')]).toEqual([
       'cause.takeover',
@@ -255,7 +261,7 @@ describe('a span', () => {
       undefined,
     ]);
     expect(
-      ofPreparing(
+      preparingObstacle(
         'cf',
         'capture-b',
         withSpan({ state: 'Preparing' }, true, after('pause process=capture-b')),
@@ -267,7 +273,7 @@ describe('a span', () => {
     const moving = (state: SpanWaits['state']) => {
       const at = after();
       const own = must(captureOf(at, 'capture-a').waits('cf').spans[0], 'span');
-      amend(captureOf(at, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
+      overrideResult(captureOf(at, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
       return causeIn(withOwner(() => ({ spans: [{ ...own, holders: ['capture-a#1', 'capture-b#1'] }] }), at));
     };
     expect([moving('Replicating'), moving('Stopping')]).toEqual([

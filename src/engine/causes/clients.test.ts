@@ -6,19 +6,19 @@ import { readerActor } from '../reads/readers.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { readerCause, slowRequests, writeWaits } from './clients.ts';
-import type { Present } from './present.ts';
-import { amend, brief, NO_CHANGEFEED, scriptsOn, tinyScenario } from './testing.ts';
+import type { RunMoment } from './present.ts';
+import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { Script } from './testing.ts';
 
-const after = scriptsOn(tinyScenario(NO_CHANGEFEED), S);
+const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
 const [PUT_A, PUT_Z] = ['put key=a value=v', 'put key=z value=v'];
 const STALL = 'stall-lane process=store-1 lane=storage';
 
 describe('writes', () => {
-  const waitsIn = (at: Present) =>
+  const waitsIn = (at: RunMoment) =>
     writeWaits(at).map(({ regions, cause, refused }) => [
       regions,
-      brief(cause),
+      formatCause(cause),
       ...(refused ? ['refused'] : []),
     ]);
   const waitsAfter = (...script: Script) => waitsIn(after(...script));
@@ -62,7 +62,7 @@ describe('writes', () => {
   });
 
   test('of a client that is down wait only if it has work left', () => {
-    const busy = scriptsOn(
+    const busy = scriptRunnerFor(
       tinyScenario(NO_CHANGEFEED, { workload: [{ kind: 'mixed', id: 'w', threads: 1, thinkUs: '1s' }] }),
       S,
     );
@@ -74,7 +74,7 @@ describe('writes', () => {
     const refusing = (isOutOfTimestamps: boolean, ...script: Script) => {
       const at = after(...script);
       Object.assign(at.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
-      amend(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
+      overrideResult(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
       return waitsIn(at);
     };
     expect(refusing(false, 'kill process=pd-1')).toEqual([]);
@@ -106,7 +106,7 @@ describe('writes', () => {
 });
 
 describe('slow requests', () => {
-  const slowIn = (at: Present) => slowRequests(at.world.process('client-1'), at);
+  const slowIn = (at: RunMoment) => slowRequests(at.world.process('client-1'), at);
 
   test('are listed oldest first', () => {
     expect(slowIn(after(STALL, PUT_A, 'put key=b value=v', 100 * MS, 'put key=c value=v'))).toMatchObject([
@@ -121,7 +121,7 @@ describe('slow requests', () => {
       const calls = agesMs.map((ms) => ({ on: 'pd', member: 'pd-1', sentAt: S - ms * MS }));
       const busyThreads = () => [{ slot: { invokedAtUs: 0 } }];
       Object.assign(clientActor(at.world.process('client-1')), { busyThreads, awaited: () => calls });
-      return slowIn(at).map(({ found }) => brief(found));
+      return slowIn(at).map(({ found }) => formatCause(found));
     };
     expect([withCalls(10, 40), withCalls(10, 60), withCalls()]).toEqual([
       ['retrying client-1 (step)'],
@@ -136,10 +136,10 @@ describe('a reader', () => {
     { kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '5s' },
     { kind: 'reads', id: 'r', az: 'az-3', threads: 1, replicaRead: 'leader', thinkUs: '50ms' },
   ];
-  const reading = scriptsOn(tinyScenario({ ...NO_CHANGEFEED, splitKeys: [] }, { workload }), S);
+  const reading = scriptRunnerFor(tinyScenario({ ...NO_CHANGEFEED, splitKeys: [] }, { workload }), S);
   const causeAfter = (...script: Script) => {
     const at = reading(...script);
-    return brief(readerCause(at.world.process('reader-r'), at));
+    return formatCause(readerCause(at.world.process('reader-r'), at));
   };
 
   test('has no cause while it is answered', () => {
@@ -157,7 +157,7 @@ describe('a reader', () => {
       recent: { value: { ended: [{ trouble }] } },
       tally: { value: { silentSinceUs: 0 } },
     });
-    expect(brief(readerCause(process, at))).toBe(cause);
+    expect(formatCause(readerCause(process, at))).toBe(cause);
   });
 
   test('is its own cause while it is stopped', () => {

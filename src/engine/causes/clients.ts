@@ -1,4 +1,4 @@
-import { linkOf } from '../../model/cause.ts';
+import { innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { GapCause, Service } from '../../model/outcome.ts';
@@ -7,19 +7,19 @@ import type { Process } from '../../sim/process.ts';
 import { readerActor } from '../reads/readers.ts';
 import { isRecovering } from '../recovery/index.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
-import { ofAwaited } from './awaited.ts';
-import { causeOf, finding, heaviest, ifStopOr, isStop, WEIGHT_US, work } from './finding.ts';
-import type { Finding, Found } from './finding.ts';
-import { ofProcess } from './obstacles.ts';
-import { ofPd } from './pd.ts';
-import type { Present } from './present.ts';
-import { ofWriting, regionLeadership, waitsAt } from './region.ts';
+import { awaitedObstacle } from './awaited.ts';
+import { causeOf, obstacleFrom, heaviest, ifLateOrStop, isStop, WEIGHT_US, normalWork } from './finding.ts';
+import type { WaitObstacle, MaybeObstacle } from './finding.ts';
+import { processObstacle } from './obstacles.ts';
+import { pdRequestObstacle } from './pd.ts';
+import type { RunMoment } from './present.ts';
+import { writeObstacle, regionLeadership, replicaWaitsAt } from './region.ts';
 
 /** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */
 const REQUESTS_MAX = 32;
 
 /** Returns why writes wait, with the Regions that share each cause. A stopped Region counts even if no client writes to it. */
-export function writeWaits(at: Present): Service['waits'] {
+export function writeWaits(at: RunMoment): Service['waits'] {
   const { service } = at.run.watch;
   const { moving } = service;
   if (moving !== null) return [{ regions: [], cause: causeOf(ofMoving(moving.cause, at), moving.from) }];
@@ -30,7 +30,7 @@ export function writeWaits(at: Present): Service['waits'] {
     ...stoppedRegions(at),
     ...clients.flatMap((client) => lateWrites(client, at)),
   ]) {
-    const key = `${cause.says.join()} ${cause.end} ${refused} ${region === null} ${linkOf(cause, 'via.lock') === undefined}`;
+    const key = `${cause.says.join()} ${cause.end} ${refused} ${region === null} ${innermostChainLink(cause, 'via.lock') === undefined}`;
     const wait = waits.get(key) ?? { regions: new Set(), cause, refused };
     waits.set(key, wait);
     if (region !== null) wait.regions.add(region);
@@ -42,29 +42,30 @@ export function writeWaits(at: Present): Service['waits'] {
   }));
 }
 
-function ofMoving(why: GapCause, { run, world }: Present): Finding {
-  if (why === 'switchover') return finding(['cause.switchover'], []);
-  return finding(['cause.disaster'], [], {
+function ofMoving(why: GapCause, { run, world }: RunMoment): WaitObstacle {
+  if (why === 'switchover') return obstacleFrom(['cause.switchover'], []);
+  return obstacleFrom(['cause.disaster'], [], {
     end: isRecovering(run.conductor.failover, world) ? 'step' : 'recovery',
   });
 }
 
 type Waiting = readonly [region: RegionId | null, cause: Cause, refused?: boolean];
 
-function refusingRegions(at: Present): Waiting[] {
+function refusingRegions(at: RunMoment): Waiting[] {
   return at.run.watch.service.refusals.flatMap(({ key, cluster, from }): Waiting[] => {
     const region = at.regions(cluster).find(key)?.region;
     const leader = region === undefined ? null : regionLeadership(region, at).leader;
     if (region === undefined || leader === null) return [];
-    const waits = waitsAt(leader, region.id, at);
+    const waits = replicaWaitsAt(leader, region.id, at);
     // The list of refusals dates from the last sample, so check that the store still lacks timestamps.
     if (waits?.isOutOfTimestamps !== true) return [];
-    const found = ofPd(leader, waits.pd, at) ?? finding(['cause.finding-pd', leader], [leader]);
+    const found =
+      pdRequestObstacle(leader, waits.pd, at) ?? obstacleFrom(['cause.finding-pd', leader], [leader]);
     return [[region.id, causeOf(found, from), true]];
   });
 }
 
-function stoppedRegions(at: Present): Waiting[] {
+function stoppedRegions(at: RunMoment): Waiting[] {
   const { service } = at.run.watch;
   if (!service.isServedUpstream || (!at.isDisturbed && service.outages.gaps.length === 0)) return [];
   const stoppedAt = new Map(
@@ -73,17 +74,17 @@ function stoppedRegions(at: Present): Waiting[] {
   return [...at.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
     const since = stoppedAt.get(region.id);
     const { leader, lost } = regionLeadership(region, at);
-    const found = leader !== null && since !== undefined ? ofWriting(leader, region, at) : lost;
+    const found = leader !== null && since !== undefined ? writeObstacle(leader, region, at) : lost;
     // The list of outages dates from the last sample, so require an obstacle that exists now.
-    return ifStopOr(since !== undefined && (found?.weightUs ?? 0) >= WEIGHT_US.work, found) === null
+    return ifLateOrStop(since !== undefined && (found?.weightUs ?? 0) >= WEIGHT_US.work, found) === null
       ? []
       : [[region.id, causeOf(found, since ?? at.world.now)]];
   });
 }
 
-function lateWrites(client: Process, at: Present): Waiting[] {
+function lateWrites(client: Process, at: RunMoment): Waiting[] {
   const { world, run } = at;
-  const stopped = ofProcess(client.id, at);
+  const stopped = processObstacle(client.id, at);
   if (stopped !== null) return clientActor(client).hasWorkLeft ? [[null, causeOf(stopped, world.now)]] : [];
   return slowRequests(client, at).flatMap(({ request, since, found }): Waiting[] => {
     const isHindered =
@@ -98,7 +99,7 @@ function lateWrites(client: Process, at: Present): Waiting[] {
 }
 
 /** Returns a client's requests that have taken longer than distance explains, oldest first. */
-export function slowRequests(client: Process, at: Present) {
+export function slowRequests(client: Process, at: RunMoment) {
   const actor = clientActor(client);
   const lateAt = at.world.now - at.run.watch.patience.waitsUs;
   return actor
@@ -111,18 +112,18 @@ export function slowRequests(client: Process, at: Present) {
       const isMoving =
         awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
       const found = heaviest(
-        ofAwaited(client.id, awaited, at),
-        isMoving ? work(['cause.retrying', client.id], [client.id]) : null,
+        awaitedObstacle(client.id, awaited, at),
+        isMoving ? normalWork(['cause.retrying', client.id], [client.id]) : null,
       );
       return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
     });
 }
 
 /** Returns why a reader gets no answer; null while it gets answers, or has nothing left to read. */
-export function readerCause(reader: Process, at: Present): Cause | null {
+export function readerCause(reader: Process, at: RunMoment): Cause | null {
   const { world, run } = at;
   const actor = readerActor(reader);
-  const stopped = ofProcess(reader.id, at);
+  const stopped = processObstacle(reader.id, at);
   if (stopped !== null) return actor.hasWorkLeft ? causeOf(stopped, world.now) : null;
   const slow = slowRequests(reader, at);
   const since = Math.min(
@@ -136,13 +137,13 @@ export function readerCause(reader: Process, at: Present): Cause | null {
 }
 
 /** Returns why a reader's last read failed. A read that is rejected at once leaves no open request to follow. */
-function ofLastRead(reader: Process, at: Present): Found {
+function ofLastRead(reader: Process, at: RunMoment): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;
   if (failure === null || !actor.hasWorkLeft) return null;
-  const found = work(['cause.read-fails', failure], [reader.id]);
+  const found = normalWork(['cause.read-fails', failure], [reader.id]);
   const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
-  return heaviest(needsPd ? ofPd(reader.id, actor.pdMember, at) : null, {
+  return heaviest(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, at) : null, {
     ...found,
     end: failure[0] === 'failure.gc-too-early' ? 'change' : 'retry',
   });

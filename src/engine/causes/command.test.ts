@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { ofOrder } from './command.ts';
-import { ofStatement } from './statement.ts';
-import { brief, regionOf, scriptsOn, tinyScenario } from './testing.ts';
+import { orderObstacle } from './command.ts';
+import { statementObstacle } from './statement.ts';
+import { formatCause, regionOf, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { Script } from './testing.ts';
 
 test('an operator needs the stores that its step names, beyond a majority', () => {
-  const at = scriptsOn(tinyScenario(), S)('kill process=store-3');
+  const at = scriptRunnerFor(tinyScenario(), S)('kill process=store-3');
   const [region, target] = [regionOf(at, 1), regionOf(at, 2)];
   const steps = [
     { type: 'transfer-leader', toStore: 2 },
     { type: 'transfer-leader', toStore: 3 },
     { type: 'merge', target },
   ] as const;
-  expect(steps.map((step) => brief(ofOrder(['operator', region, step], at)))).toEqual([
+  expect(steps.map((step) => formatCause(orderObstacle(['operator', region, step], at)))).toEqual([
     null,
     'down store-3 (restart)',
     'replicas 1 > down store-3 (restart)',
@@ -31,8 +31,8 @@ test('a statement waits for its frontend, a query for storage, and a flush for m
     ],
   };
   const workload = [{ kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '1s' }];
-  const after = scriptsOn(withTimers(tinyScenario(cluster, { workload }), 'watchable'), 3 * S);
-  const causeAfter = (...script: Script) => brief(ofStatement('mv-frontend', after(...script)));
+  const after = scriptRunnerFor(withTimers(tinyScenario(cluster, { workload }), 'watchable'), 3 * S);
+  const causeAfter = (...script: Script) => formatCause(statementObstacle('mv-frontend', after(...script)));
   expect(causeAfter('pause process=mv-meta')).toBeNull();
   expect(causeAfter('sql text=FLUSH', 'pause process=mv-frontend')).toBe('paused mv-frontend (resume)');
   expect(causeAfter('pause process=mv-s3', 'sql text="SELECT * FROM v"', 10 * MS)).toBe(

@@ -2,28 +2,28 @@ import { expect, test } from 'vitest';
 import {
   causeOf,
   endedBy,
-  finding,
+  obstacleFrom,
   heaviest,
-  ifStopOr,
+  ifLateOrStop,
   lightest,
-  ofAll,
-  ofMajority,
-  via,
+  allMembersObstacle,
+  majorityObstacle,
+  withChainLink,
   WEIGHT_US,
-  work,
+  normalWork,
 } from './finding.ts';
-import type { Found } from './finding.ts';
+import type { MaybeObstacle } from './finding.ts';
 
 const stop = { weightUs: WEIGHT_US.stop };
 const down = (id: string, since: number) =>
-  finding(['cause.down', id], [id], { ...stop, since, end: 'restart' });
+  obstacleFrom(['cause.down', id], [id], { ...stop, since, end: 'restart' });
 const paused = (id: string, since: number) =>
-  finding(['cause.paused', id], [id], { ...stop, since, end: 'resume' });
+  obstacleFrom(['cause.paused', id], [id], { ...stop, since, end: 'resume' });
 const cut = (id: string, since: number) =>
-  finding(['cause.zone-cut-off', 'az-2', id], [id], { ...stop, since, end: 'heal', fault: 'f' });
+  obstacleFrom(['cause.zone-cut-off', 'az-2', id], [id], { ...stop, since, end: 'heal', fault: 'f' });
 
-const lost = (...members: Found[]) =>
-  ofMajority(
+const lost = (...members: MaybeObstacle[]) =>
+  majorityObstacle(
     members,
     (each) => each,
     (some) => 2 * some.length > members.length,
@@ -59,26 +59,26 @@ test('a failure that takes the majority by itself stands alone', () => {
 });
 
 test('what only delays a member is not joined with a failure', () => {
-  const slow = finding(['cause.disk-slow', 'b', 50_000], ['b'], { fault: 'f', end: 'heal-delay' });
+  const slow = obstacleFrom(['cause.disk-slow', 'b', 50_000], ['b'], { fault: 'f', end: 'heal-delay' });
   expect(lost(null, slow, down('c', 1))).toBe(slow);
 });
 
 test('where any one member would do, all failures are named', () => {
-  expect(ofAll([paused('a', 2), down('b', 1)])?.says).toEqual([
+  expect(allMembersObstacle([paused('a', 2), down('b', 1)])?.says).toEqual([
     'cause.several',
     [down('b', 1).says, paused('a', 2).says],
   ]);
 });
 
 test('failures that began together are named in the order of their words', () => {
-  expect(ofAll([paused('a', 1), down('b', 1)])?.says).toEqual([
+  expect(allMembersObstacle([paused('a', 1), down('b', 1)])?.says).toEqual([
     'cause.several',
     [down('b', 1).says, paused('a', 1).says],
   ]);
 });
 
 test('processes that are down together are so since the last of them went down', () => {
-  expect(ofAll([down('b', 5), down('a', 3)])).toMatchObject({
+  expect(allMembersObstacle([down('b', 5), down('a', 3)])).toMatchObject({
     says: ['cause.down', 'a, b'],
     who: ['a', 'b'],
     since: 5,
@@ -86,12 +86,12 @@ test('processes that are down together are so since the last of them went down',
 });
 
 test('a stop that ends by itself is not joined with a failure', () => {
-  const reconnecting = finding(['cause.reconnecting', 'a', 'b'], [], { ...stop, end: 'retry' });
+  const reconnecting = obstacleFrom(['cause.reconnecting', 'a', 'b'], [], { ...stop, end: 'retry' });
   expect(lost(null, reconnecting, down('c', 1))).toBe(reconnecting);
 });
 
-const WORK = work(['cause.catching-up'], []);
-const STEP = finding(['cause.no-owner'], []);
+const WORK = normalWork(['cause.catching-up'], []);
+const STEP = obstacleFrom(['cause.no-owner'], []);
 
 test('a stop outweighs a step, a step ordinary work, and that nothing', () => {
   expect([heaviest(null, WORK, down('a', 1), STEP), heaviest(WORK, STEP, null), heaviest()]).toEqual([
@@ -116,7 +116,7 @@ test('of two steps the first counts, whatever their ages', () => {
 });
 
 test('on a path that is not late, only a stop counts', () => {
-  expect([ifStopOr(false, STEP), ifStopOr(true, STEP), ifStopOr(false, down('a', 1))]).toEqual([
+  expect([ifLateOrStop(false, STEP), ifLateOrStop(true, STEP), ifLateOrStop(false, down('a', 1))]).toEqual([
     null,
     STEP,
     down('a', 1),
@@ -128,7 +128,10 @@ test('a timer ends only a stop', () => {
 });
 
 test('a cause has its chain from the outside in, and its times in ms', () => {
-  const found = via(['via.owner'], via(['via.etcd'], endedBy('lease', down('a', 2_000), 9_000)));
+  const found = withChainLink(
+    ['via.owner'],
+    withChainLink(['via.etcd'], endedBy('lease', down('a', 2_000), 9_000)),
+  );
   expect(causeOf(found, 5_000)).toMatchObject({
     chain: [['via.owner'], ['via.etcd']],
     sinceMs: 2,
@@ -138,7 +141,7 @@ test('a cause has its chain from the outside in, and its times in ms', () => {
 });
 
 test('where nothing is found, the cause is unknown since the wait began', () => {
-  expect(causeOf(via(['via.pd'], null), 5_000)).toMatchObject({
+  expect(causeOf(withChainLink(['via.pd'], null), 5_000)).toMatchObject({
     says: ['cause.unknown'],
     end: 'unknown',
     sinceMs: 5,

@@ -6,26 +6,26 @@ import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
 
 /** An obstacle on the path of a wait, and so a candidate for the wait's cause. */
-export interface Finding extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
+export interface WaitObstacle extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
   /** Roughly how much delay the obstacle explains. Of several on the path of a wait, the heaviest is the cause. */
   readonly weightUs: number;
   readonly since: SimTime | null;
   readonly endsAt: SimTime | null;
 }
 
-export type Found = Finding | null;
+export type MaybeObstacle = WaitObstacle | null;
 
 /**
  * The weights of three classes of obstacle. A `stop` blocks all progress. A `step` of a recovery outweighs a link or disk that is only
- * slightly slow. `work` also happens in a healthy cluster, so it explains a delay only if nothing else does.
+ * slightly slow. `normalWork` also happens in a healthy cluster, so it explains a delay only if nothing else does.
  */
 export const WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
-export function finding(
+export function obstacleFrom(
   says: CauseStatement,
   who: readonly ProcessId[],
-  rest: Partial<Finding> = {},
-): Finding {
+  rest: Partial<WaitObstacle> = {},
+): WaitObstacle {
   return {
     says,
     who,
@@ -39,26 +39,26 @@ export function finding(
   };
 }
 
-export function work(says: CauseStatement, who: readonly ProcessId[]): Finding {
-  return finding(says, who, { weightUs: WEIGHT_US.work });
+export function normalWork(says: CauseStatement, who: readonly ProcessId[]): WaitObstacle {
+  return obstacleFrom(says, who, { weightUs: WEIGHT_US.work });
 }
 
-export function isStop(found: Found): boolean {
+export function isStop(found: MaybeObstacle): boolean {
   return found?.weightUs === WEIGHT_US.stop;
 }
 
 /** Returns `found` if it blocks all progress, or if the path is late. An obstacle that is only slow or temporary does not count otherwise. */
-export function ifStopOr(isLate: boolean, found: Found): Found {
+export function ifLateOrStop(isLate: boolean, found: MaybeObstacle): MaybeObstacle {
   return isLate || isStop(found) ? found : null;
 }
 
 /** Returns the heaviest obstacle, for a wait that needs all of several things. Among equals the first wins. */
-export function heaviest(...all: readonly Found[]): Found {
+export function heaviest(...all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(each, best) ? each : best), null);
 }
 
 /** Returns the lightest obstacle, for a wait that needs any one of several things. */
-export function lightest(all: readonly Found[]): Found {
+export function lightest(all: readonly MaybeObstacle[]): MaybeObstacle {
   return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
 }
 
@@ -66,7 +66,7 @@ export function lightest(all: readonly Found[]): Found {
  * Compares obstacles by weight. At equal weight, one that needs an operator is heavier because it lasts longer; then the older of two
  * stops, which has caused more of the delay.
  */
-function isHeavier(a: Found, b: Found): boolean {
+function isHeavier(a: MaybeObstacle, b: MaybeObstacle): boolean {
   if (a === null || b === null) return a !== null;
   if (a.weightUs !== b.weightUs) return a.weightUs > b.weightUs;
   if (needsAction(a) !== needsAction(b)) return needsAction(a);
@@ -77,14 +77,14 @@ function isHeavier(a: Found, b: Found): boolean {
  * Returns what holds a majority back: the obstacle of the slowest member that the majority needs. A failure that alone would leave a
  * majority is named together with the older failures.
  */
-export function ofMajority<M>(
+export function majorityObstacle<M>(
   members: readonly M[],
-  obstacleOf: (member: M) => Found,
+  obstacleOf: (member: M) => MaybeObstacle,
   isEnough: (some: readonly M[]) => boolean,
-): Found {
+): MaybeObstacle {
   const own = members.map(obstacleOf);
   const obstacles = own.map((each) => withAlike(each, own));
-  const noWorseThan = (limit: Found) => members.filter((_, i) => !isHeavier(own[i] ?? null, limit));
+  const noWorseThan = (limit: MaybeObstacle) => members.filter((_, i) => !isHeavier(own[i] ?? null, limit));
   const slowest = lightest(own.filter((each) => isEnough(noWorseThan(each))));
   const found = withAlike(slowest, own);
   if (found === null || !isStop(found) || !needsAction(found)) return found;
@@ -94,8 +94,8 @@ export function ofMajority<M>(
 }
 
 /** Returns what stops all of several members, when any one of them would be enough. */
-export function ofAll(obstacles: readonly Found[]): Found {
-  return ofMajority(
+export function allMembersObstacle(obstacles: readonly MaybeObstacle[]): MaybeObstacle {
+  return majorityObstacle(
     obstacles,
     (each) => each,
     (some) => some.length > 0,
@@ -103,7 +103,7 @@ export function ofAll(obstacles: readonly Found[]): Found {
 }
 
 /** If `found` is a process that is down or paused, extends it to name all processes in that state. */
-function withAlike(found: Found, all: readonly Found[]): Found {
+function withAlike(found: MaybeObstacle, all: readonly MaybeObstacle[]): MaybeObstacle {
   const kind = found?.says[0];
   if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
   const alike = all.flatMap((each) => (each?.says[0] === kind ? [each] : []));
@@ -117,12 +117,12 @@ function withAlike(found: Found, all: readonly Found[]): Found {
 }
 
 /** True if two obstacles are the same failure. One fault can block several members, with a different statement for each. */
-function isSameFailure(a: Finding, b: Found): boolean {
+function isSameFailure(a: WaitObstacle, b: MaybeObstacle): boolean {
   return b !== null && (haveSameRoot(a, b) || (a.fault !== null && a.fault === b.fault));
 }
 
 /** Combines several failures into one obstacle. The processes of `main` come first, because repairing `main` ends the wait. */
-function together(main: Finding, all: readonly Finding[]): Finding {
+function together(main: WaitObstacle, all: readonly WaitObstacle[]): WaitObstacle {
   const failures = all
     .filter((each) => all.find((other) => isSameFailure(each, other)) === each)
     .sort((a, b) => (a.since ?? 0) - (b.since ?? 0) || (a.says.join() < b.says.join() ? -1 : 1));
@@ -132,18 +132,18 @@ function together(main: Finding, all: readonly Finding[]): Finding {
   return { ...main, who, says: ['cause.several', roots] };
 }
 
-export function via(link: ChainLink, found: Found): Found {
+export function withChainLink(link: ChainLink, found: MaybeObstacle): MaybeObstacle {
   return found && { ...found, chain: [link, ...found.chain] };
 }
 
 /** If `found` is a stop, records that the cluster gets around it by itself, by means of `end`. */
-export function endedBy(end: CauseEnd, found: Found, endsAt: SimTime | null = null): Found {
+export function endedBy(end: CauseEnd, found: MaybeObstacle, endsAt: SimTime | null = null): MaybeObstacle {
   return found !== null && isStop(found) ? { ...found, end, endsAt } : found;
 }
 
-export function causeOf(found: Found, waitsSince: SimTime): Cause {
+export function causeOf(found: MaybeObstacle, waitsSince: SimTime): Cause {
   const { says, who, fault, since, end, endsAt, chain } =
-    found ?? finding(['cause.unknown'], [], { end: 'unknown' });
+    found ?? obstacleFrom(['cause.unknown'], [], { end: 'unknown' });
   return {
     says,
     who,

@@ -1,11 +1,11 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { heaviest, isStop, lightest, ofMajority } from './finding.ts';
-import type { Found } from './finding.ts';
-import { between, ofDisk, ofProcess } from './obstacles.ts';
-import type { Present } from './present.ts';
+import { heaviest, isStop, lightest, majorityObstacle } from './finding.ts';
+import type { MaybeObstacle } from './finding.ts';
+import { roundTripObstacle, diskObstacle, processObstacle } from './obstacles.ts';
+import type { RunMoment } from './present.ts';
 
 /** A Raft group: the replicas of a Region, or the members of etcd. */
-export interface Group {
+export interface RaftGroup {
   readonly voters: readonly ProcessId[];
   readonly isMajority: (some: readonly ProcessId[]) => boolean;
   /** Of the members that are not down and consider themselves leader, the one with the highest term. */
@@ -20,45 +20,51 @@ export interface Leadership {
    * from a majority.
    */
   readonly heirs: readonly ProcessId[];
-  readonly lost: Found;
+  readonly lost: MaybeObstacle;
 }
 
-export function leadershipOf(group: Group, at: Present): Leadership {
+export function leadershipOf(group: RaftGroup, at: RunMoment): Leadership {
   const { voters, leader } = group;
-  const unheard = leader === null ? null : (ofProcess(leader, at) ?? ofQuorum(group, leader, at));
+  const unheard = leader === null ? null : (processObstacle(leader, at) ?? quorumObstacle(group, leader, at));
   if (leader !== null && !isStop(unheard)) return { leader, heirs: [], lost: null };
   // A vote counts only once it is on disk.
-  const disk = (voter: ProcessId) => ofDisk(voter, at);
-  const running = voters.filter((voter) => ofProcess(voter, at) === null);
-  const campaigns = running.map((voter) => heaviest(ofQuorum(group, voter, at, disk), disk(voter)));
+  const disk = (voter: ProcessId) => diskObstacle(voter, at);
+  const running = voters.filter((voter) => processObstacle(voter, at) === null);
+  const campaigns = running.map((voter) => heaviest(quorumObstacle(group, voter, at, disk), disk(voter)));
   const heirs = running.filter((_, i) => !isStop(campaigns[i] ?? null));
   const [heir] = heirs;
   if (heir === undefined) {
-    const lost = lightest(campaigns) ?? ofMajority(voters, (voter) => ofProcess(voter, at), group.isMajority);
+    const lost =
+      lightest(campaigns) ??
+      majorityObstacle(voters, (voter) => processObstacle(voter, at), group.isMajority);
     return { leader: null, heirs, lost };
   }
   // Sort the most recently lost member first: one that has been unreachable for longer was not the leader.
   const away = voters
-    .map((voter) => between(heir, voter, at))
+    .map((voter) => roundTripObstacle(heir, voter, at))
     .filter(isStop)
     .sort((a, b) => (b?.since ?? 0) - (a?.since ?? 0));
   return { leader: null, heirs, lost: unheard ?? away[0] ?? lightest(campaigns) };
 }
 
 /** Returns what keeps `asker` from hearing from a majority. `also` returns any further obstacle to a voter's answer. */
-export function ofQuorum(
-  { voters, isMajority }: Group,
+export function quorumObstacle(
+  { voters, isMajority }: RaftGroup,
   asker: ProcessId,
-  at: Present,
-  also: (voter: ProcessId) => Found = () => null,
-): Found {
+  at: RunMoment,
+  also: (voter: ProcessId) => MaybeObstacle = () => null,
+): MaybeObstacle {
   // The disk of a stopped process does not matter.
   const ofVoter = (voter: ProcessId) =>
-    ofProcess(voter, at) ?? heaviest(between(asker, voter, at), also(voter));
-  return ofMajority(voters, ofVoter, isMajority);
+    processObstacle(voter, at) ?? heaviest(roundTripObstacle(asker, voter, at), also(voter));
+  return majorityObstacle(voters, ofVoter, isMajority);
 }
 
 /** Returns what keeps `asker` from reaching the leader, or any member that may lead next. */
-export function wayToLeader(asker: ProcessId, { leader, heirs }: Leadership, at: Present): Found {
-  return lightest((leader === null ? heirs : [leader]).map((each) => between(asker, each, at)));
+export function leaderPathObstacle(
+  asker: ProcessId,
+  { leader, heirs }: Leadership,
+  at: RunMoment,
+): MaybeObstacle {
+  return lightest((leader === null ? heirs : [leader]).map((each) => roundTripObstacle(asker, each, at)));
 }

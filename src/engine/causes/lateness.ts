@@ -1,5 +1,5 @@
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
-import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
@@ -11,7 +11,9 @@ import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
  * and waits for a majority and for the writes in flight. Raw writes take their timestamps from a batch, which is older than PD's clock.
  */
 export function regionLateUs(scenario: ScenarioDoc): number {
-  return rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
+  return (
+    rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitThresholdUs(scenario)
+  );
 }
 
 /** The lag above which a span's resolved ts is late. A capture stays a safe interval below what its Regions have resolved. */
@@ -26,7 +28,7 @@ export function spanLateUs(scenario: ScenarioDoc): number {
 export function checkpointLateUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
   const { ownerTickUs, processorTickUs, heartbeatUs, sorterFlushUs, sinkTickUs } = scenario.config.ticdc;
   const reportUs = ownerTickUs + Math.max(ownerTickUs, heartbeatUs) + processorTickUs;
-  const writeUs = sorterFlushUs + sinkTickUs + waitsUsOf(scenario);
+  const writeUs = sorterFlushUs + sinkTickUs + waitThresholdUs(scenario);
   const sink = parseSinkUri(spec?.sink ?? DEFAULT_SINK);
   const delays = [
     spanLateUs(scenario) + writeUs + reportUs,

@@ -2,13 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import { WEIGHT_US } from './finding.ts';
-import { between, ofClock, ofDisk, ofLink, ofProcess, ofRefusal, ofWorker } from './obstacles.ts';
-import { brief, scriptsOn, tinyScenario } from './testing.ts';
+import {
+  roundTripObstacle,
+  clockObstacle,
+  diskObstacle,
+  linkObstacle,
+  processObstacle,
+  refusalObstacle,
+  workerObstacle,
+} from './obstacles.ts';
+import { formatCause, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { Script } from './testing.ts';
 
 const FROM = 1_000 * MS;
 const changefeeds = [{ id: 'cf', sink: 'kafka://kafka-1:9092/t?protocol=canal-json' }];
-const after = scriptsOn(
+const after = scriptRunnerFor(
   tinyScenario({ changefeeds, recovery: { az: 'az-3', stores: 1, replicas: 1 } }),
   FROM,
 );
@@ -16,12 +24,12 @@ const after = scriptsOn(
 describe('a process', () => {
   test('that is down waits for a restart, and one that is paused to be resumed', () => {
     const at = after('kill process=store-1', 'pause process=store-2');
-    expect(['store-1', 'store-2', 'store-3'].map((id) => brief(ofProcess(id, at)))).toEqual([
+    expect(['store-1', 'store-2', 'store-3'].map((id) => formatCause(processObstacle(id, at)))).toEqual([
       'down store-1 (restart)',
       'paused store-2 (resume)',
       null,
     ]);
-    expect(ofProcess('store-1', at)).toMatchObject({
+    expect(processObstacle('store-1', at)).toMatchObject({
       who: ['store-1'],
       since: FROM + MS,
       weightUs: WEIGHT_US.stop,
@@ -31,27 +39,27 @@ describe('a process', () => {
   test('of a lost upstream cluster needs a recovery', () => {
     const at = after('kill process=store-1', 'kill process=r-pd-1');
     at.run.conductor.lost = true;
-    expect(['store-1', 'r-pd-1'].map((id) => ofProcess(id, at)?.end)).toEqual(['recovery', 'restart']);
+    expect(['store-1', 'r-pd-1'].map((id) => processObstacle(id, at)?.end)).toEqual(['recovery', 'restart']);
   });
 });
 
 describe('a link', () => {
   const LINK = 'from=store-1 to=store-2 ways=one';
-  const linkAfter = (...script: Script) => ofLink('store-1', 'store-2', after(...script));
+  const linkAfter = (...script: Script) => linkObstacle('store-1', 'store-2', after(...script));
 
   test('has only the faults of its own direction, but an answer needs both', () => {
     const at = after(`cut-link ${LINK}`, 'stall-disk process=store-3');
     const others = [
-      ofLink('store-2', 'store-1', at),
-      ofLink('store-1', 'store-3', at),
-      ofLink('store-3', 'store-2', at),
+      linkObstacle('store-2', 'store-1', at),
+      linkObstacle('store-1', 'store-3', at),
+      linkObstacle('store-3', 'store-2', at),
     ];
     expect(others).toEqual([null, null, null]);
-    expect(brief(between('store-2', 'store-1', at))).toBe('link-cut store-1 store-2 (heal)');
+    expect(formatCause(roundTripObstacle('store-2', 'store-1', at))).toBe('link-cut store-1 store-2 (heal)');
   });
 
   test('from a process to itself is never in the way', () => {
-    expect(between('store-2', 'store-2', after('slow-link from=az:az-2 to=store-2'))).toBeNull();
+    expect(roundTripObstacle('store-2', 'store-2', after('slow-link from=az:az-2 to=store-2'))).toBeNull();
   });
 
   test('that is slow weighs four times its delay, and nothing below 5 ms', () => {
@@ -72,7 +80,7 @@ describe('a link', () => {
 
   test('into or out of a zone that is cut off names the process in that zone', () => {
     const at = after('slow-disk process=store-3', 'partition-az az=az-2');
-    for (const found of [ofLink('store-1', 'store-2', at), ofLink('store-2', 'store-1', at)])
+    for (const found of [linkObstacle('store-1', 'store-2', at), linkObstacle('store-2', 'store-1', at)])
       expect(found).toMatchObject({ says: ['cause.zone-cut-off', 'az-2', 'store-2'], who: ['store-2'] });
   });
 
@@ -80,7 +88,7 @@ describe('a link', () => {
   function linkWith(changes: object, ...script: Script) {
     const at = after(...script);
     Object.assign(must(at.world.process('store-1').out.get('store-2'), 'connection'), changes);
-    return brief(ofLink('store-1', 'store-2', at));
+    return formatCause(linkObstacle('store-1', 'store-2', at));
   }
 
   test.each(['dead', 'half-open'])(
@@ -111,25 +119,24 @@ test('a disk is stalled or slow by its own faults, of which the heaviest counts'
     'stall-disk process=store-1',
     'slow-disk process=store-2 addUs=30ms',
   );
-  expect(brief(ofDisk('store-1', at))).toBe('disk-stalled store-1 (heal)');
-  expect(ofDisk('store-2', at)).toMatchObject({
+  expect(formatCause(diskObstacle('store-1', at))).toBe('disk-stalled store-1 (heal)');
+  expect(diskObstacle('store-2', at)).toMatchObject({
     says: ['cause.disk-slow', 'store-2', 30 * MS],
     weightUs: 120 * MS,
   });
-  expect(ofDisk('store-3', at)).toBeNull();
+  expect(diskObstacle('store-3', at)).toBeNull();
 });
 
 describe('a worker', () => {
   test('is stalled for one lane of one store, and for all Regions or one', () => {
     const at = after('stall-lane process=store-1 lane=cdc', 'stall-lane process=store-2 lane=apply region=1');
-    expect([ofWorker('store-1', 'cdc', 2, at), ofWorker('store-2', 'apply', 1, at)].map(brief)).toEqual([
-      'worker-stalled store-1 cdc (heal)',
-      'worker-stalled store-2 apply (heal)',
-    ]);
+    expect(
+      [workerObstacle('store-1', 'cdc', 2, at), workerObstacle('store-2', 'apply', 1, at)].map(formatCause),
+    ).toEqual(['worker-stalled store-1 cdc (heal)', 'worker-stalled store-2 apply (heal)']);
     const others = [
-      ofWorker('store-1', 'apply', 1, at),
-      ofWorker('store-2', 'apply', 2, at),
-      ofWorker('store-3', 'cdc', 1, at),
+      workerObstacle('store-1', 'apply', 1, at),
+      workerObstacle('store-2', 'apply', 2, at),
+      workerObstacle('store-3', 'cdc', 1, at),
     ];
     expect(others).toEqual([null, null, null]);
   });
@@ -140,8 +147,8 @@ describe('a worker', () => {
       'slow-disk process=store-2 io=all',
       'stall-disk process=store-2',
     );
-    expect(brief(ofWorker('store-1', 'apply', 1, at))).toBe('disk-stalled store-1 (heal)');
-    expect(ofWorker('store-2', 'apply', 1, at)).toMatchObject({
+    expect(formatCause(workerObstacle('store-1', 'apply', 1, at))).toBe('disk-stalled store-1 (heal)');
+    expect(workerObstacle('store-2', 'apply', 1, at)).toMatchObject({
       says: ['cause.disk-slow', 'store-2', 20 * MS],
       weightUs: 80 * MS,
     });
@@ -150,16 +157,17 @@ describe('a worker', () => {
 
 test('a wrong clock weighs its error, but less than any step of a recovery', () => {
   const at = after('clock-skew process=pd-1 offsetUs=-50ms', 'clock-skew process=store-1 offsetUs=9s');
-  expect(ofClock('pd-1', at)).toMatchObject({
+  expect(clockObstacle('pd-1', at)).toMatchObject({
     says: ['cause.clock', 'pd-1'],
     weightUs: 50 * MS,
     since: FROM + MS,
   });
-  expect([ofClock('store-1', at)?.weightUs, ofClock('store-2', at)]).toEqual([200 * MS, null]);
+  expect([clockObstacle('store-1', at)?.weightUs, clockObstacle('store-2', at)]).toEqual([200 * MS, null]);
 });
 
 test('a target’s error lasts until its fault is healed only if all writes get it', () => {
-  const refusal = (server: string, ...script: Script) => ofRefusal(server, 'Full', 99, after(...script));
+  const refusal = (server: string, ...script: Script) =>
+    refusalObstacle(server, 'Full', 99, after(...script));
   const retried = { says: ['cause.refused', 'kafka-1', 'Full'], end: 'retry', endsAt: 99 };
   expect(refusal('kafka-1', 'target-error process=kafka-1')).toMatchObject({
     weightUs: WEIGHT_US.stop,

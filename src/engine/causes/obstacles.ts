@@ -3,12 +3,12 @@ import type { Effect } from '../../model/effect.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { matches } from '../../sim/condition.ts';
+import { matchesEndpoint } from '../../sim/condition.ts';
 import { isReconnecting } from '../../sim/prospects.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { finding, heaviest, isStop, WEIGHT_US, work } from './finding.ts';
-import type { Finding, Found } from './finding.ts';
-import type { Present } from './present.ts';
+import { obstacleFrom, heaviest, isStop, WEIGHT_US, normalWork } from './finding.ts';
+import type { WaitObstacle, MaybeObstacle } from './finding.ts';
+import type { RunMoment } from './present.ts';
 
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 
@@ -19,13 +19,13 @@ const LOSS_US_PER_PPM = 20;
 /** A fault that adds less delay than this is ignored, since it makes nothing late. */
 const SLOW_MIN_US = 5_000;
 
-export function ofProcess(id: ProcessId, { world, run }: Present): Found {
+export function processObstacle(id: ProcessId, { world, run }: RunMoment): MaybeObstacle {
   const process = world.process(id);
   const { health, stoppedAt, cluster } = process;
   if (health === 'up') return null;
   const isGone = !hasDisk(process) || (run.conductor.lost && cluster === 'upstream');
   const wayBack = health === 'down' ? 'restart' : 'resume';
-  return finding([`cause.${health}`, id], [id], {
+  return obstacleFrom([`cause.${health}`, id], [id], {
     weightUs: WEIGHT_US.stop,
     since: stoppedAt,
     end: isGone ? 'recovery' : wayBack,
@@ -33,22 +33,22 @@ export function ofProcess(id: ProcessId, { world, run }: Present): Found {
 }
 
 /** Returns what keeps `from` from getting an answer from `to`. */
-export function between(from: ProcessId, to: ProcessId, at: Present): Found {
-  if (from === to) return ofProcess(to, at);
+export function roundTripObstacle(from: ProcessId, to: ProcessId, at: RunMoment): MaybeObstacle {
+  if (from === to) return processObstacle(to, at);
   return at.once(
     `${from}>${to}`,
-    () => ofProcess(to, at) ?? heaviest(ofLink(from, to, at), ofLink(to, from, at)),
+    () => processObstacle(to, at) ?? heaviest(linkObstacle(from, to, at), linkObstacle(to, from, at)),
   );
 }
 
 /** Returns what is wrong with the link from `from` to `to`, in that direction only. */
-export function ofLink(from: ProcessId, to: ProcessId, at: Present): Found {
+export function linkObstacle(from: ProcessId, to: ProcessId, at: RunMoment): MaybeObstacle {
   const [sender, receiver] = [at.world.process(from), at.world.process(to)];
   const broken = ofFaults([from, to], at, (effect, fault) => {
     if (
       !('from' in effect) ||
-      !matches(effect.from, from, sender.zone) ||
-      !matches(effect.to, to, receiver.zone)
+      !matchesEndpoint(effect.from, from, sender.zone) ||
+      !matchesEndpoint(effect.to, to, receiver.zone)
     )
       return null;
     if (effect.type === 'link-slow')
@@ -62,18 +62,18 @@ export function ofLink(from: ProcessId, to: ProcessId, at: Present): Found {
   if (broken?.says[0] === 'cause.zone-cut-off') return { ...broken, who: [broken.says[2]] };
   const direction = sender.out.get(to);
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
-  const stop = (says: CauseStatement, end: Finding['end']) =>
-    heaviest(broken, finding(says, [from, to], { weightUs: WEIGHT_US.stop, end }));
+  const stop = (says: CauseStatement, end: WaitObstacle['end']) =>
+    heaviest(broken, obstacleFrom(says, [from, to], { weightUs: WEIGHT_US.stop, end }));
   if (isReconnecting(at.world, sender, receiver, direction))
     return stop(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
     return stop(['cause.connection', from, to], 'timeout');
   const isDelayed =
     direction.backlog.length > 0 || direction.lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
-  return broken ?? (isDelayed ? work(['cause.in-transit', from, to], [from, to]) : null);
+  return broken ?? (isDelayed ? normalWork(['cause.in-transit', from, to], [from, to]) : null);
 }
 
-export function ofDisk(process: ProcessId, at: Present): Found {
+export function diskObstacle(process: ProcessId, at: RunMoment): MaybeObstacle {
   return ofFaults([process], at, (effect) => {
     if (effect.type === 'disk-stalled' && effect.process === process)
       return [['cause.disk-stalled', process], WEIGHT_US.stop];
@@ -86,7 +86,12 @@ export function ofDisk(process: ProcessId, at: Present): Found {
  * Returns what delays a store's worker for one Region, or for work of no Region if `region` is 0. If the worker only waits for a faulty
  * disk, the disk is named.
  */
-export function ofWorker(process: ProcessId, lane: string, region: RegionId, at: Present): Found {
+export function workerObstacle(
+  process: ProcessId,
+  lane: string,
+  region: RegionId,
+  at: RunMoment,
+): MaybeObstacle {
   const found = ofFaults([process], at, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
@@ -94,11 +99,11 @@ export function ofWorker(process: ProcessId, lane: string, region: RegionId, at:
     const isMeant = effect.tag === undefined || effect.tag === regionTag(region);
     return isMeant ? [['cause.worker-stalled', process, lane], WEIGHT_US.stop] : null;
   });
-  const disk = found && ofDisk(process, at);
+  const disk = found && diskObstacle(process, at);
   return disk?.fault === found?.fault ? disk : found;
 }
 
-export function ofClock(process: ProcessId, at: Present): Found {
+export function clockObstacle(process: ProcessId, at: RunMoment): MaybeObstacle {
   const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
   // Timestamps continue from wherever the clock is, so a clock error explains a delay only if no recovery step does.
   const weightUs = Math.min(offsetUs, 2 * WEIGHT_US.work);
@@ -108,29 +113,34 @@ export function ofClock(process: ProcessId, at: Present): Found {
 }
 
 /** Returns the obstacle for an error that a target answered with. Unless a fault causes the error, the next attempt may succeed. */
-export function ofRefusal(server: ProcessId, error: string, retryAt: SimTime | null, at: Present): Finding {
+export function refusalObstacle(
+  server: ProcessId,
+  error: string,
+  retryAt: SimTime | null,
+  at: RunMoment,
+): WaitObstacle {
   const says: CauseStatement = ['cause.refused', server, error];
   const lasting = ofFaults([server], at, (effect) => {
     if (effect.type !== 'writes-refused' || effect.process !== server) return null;
     return [says, effect.percent === 100 ? WEIGHT_US.stop : 2 * WEIGHT_US.step];
   });
   if (lasting !== null && isStop(lasting)) return lasting;
-  return { ...(lasting ?? finding(says, [server])), end: 'retry', endsAt: retryAt };
+  return { ...(lasting ?? obstacleFrom(says, [server])), end: 'retry', endsAt: retryAt };
 }
 
 function ofFaults(
   who: readonly ProcessId[],
-  { world }: Present,
+  { world }: RunMoment,
   judge: (effect: Effect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
-): Found {
-  let found: Found = null;
+): MaybeObstacle {
+  let found: MaybeObstacle = null;
   for (const { id, since, effects } of world.conditions.active)
     for (const effect of effects) {
       const [says, weightUs = 0] = judge(effect, id) ?? [];
       if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
         found = heaviest(
           found,
-          finding(says, who, {
+          obstacleFrom(says, who, {
             fault: id,
             since,
             weightUs,

@@ -1,50 +1,67 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { pdOf } from '../servers/pd.ts';
-import { ofEtcd, ofEtcdItself, ofPd, ofPdItself, ofPdTime, ofReachingEtcd } from './pd.ts';
-import type { Present } from './present.ts';
-import { amend, brief, NO_CHANGEFEED, scriptsOn, THREE_PDS, tinyScenario } from './testing.ts';
+import {
+  etcdWriteObstacle,
+  etcdObstacle,
+  pdRequestObstacle,
+  pdObstacle,
+  pdTimeObstacle,
+  etcdPathObstacle,
+} from './pd.ts';
+import type { RunMoment } from './present.ts';
+import {
+  overrideResult,
+  formatCause,
+  NO_CHANGEFEED,
+  scriptRunnerFor,
+  THREE_PDS,
+  tinyScenario,
+} from './testing.ts';
 
 /** Makes the saved timestamp window of `pd-1` reach `leftMs` beyond the present. */
-function withWindow(leftMs: number, at: Present): Present {
+function withWindow(leftMs: number, at: RunMoment): RunMoment {
   const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
-  amend(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
+  overrideResult(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
   return at;
 }
 
 describe('a single PD', () => {
-  const after = scriptsOn(tinyScenario({ recovery: { az: 'az-3', stores: 1, replicas: 1 } }), S);
+  const after = scriptRunnerFor(tinyScenario({ recovery: { az: 'az-3', stores: 1, replicas: 1 } }), S);
 
   test('is needed itself, but its separate etcd is not', () => {
-    expect(ofPd('store-1', 'pd-1', after('kill process=etcd-1'))).toBeNull();
-    expect(brief(ofPdItself(after('kill process=pd-1', 'kill process=etcd-1')))).toBe(
+    expect(pdRequestObstacle('store-1', 'pd-1', after('kill process=etcd-1'))).toBeNull();
+    expect(formatCause(pdObstacle(after('kill process=pd-1', 'kill process=etcd-1')))).toBe(
       'pd > down pd-1 (restart)',
     );
-    expect(brief(ofEtcdItself(after('kill process=etcd-1')))).toBe('down etcd-1 (restart)');
+    expect(formatCause(etcdObstacle(after('kill process=etcd-1')))).toBe('down etcd-1 (restart)');
   });
 
   test('holds its time back by a wrong clock, or by its disk once the saved window is used up', () => {
-    const stalled = (leftMs: number) => brief(ofPdTime(withWindow(leftMs, after('stall-disk process=pd-1'))));
+    const stalled = (leftMs: number) =>
+      formatCause(pdTimeObstacle(withWindow(leftMs, after('stall-disk process=pd-1'))));
     expect([stalled(1), stalled(0)]).toEqual([null, 'pd > disk-stalled pd-1 (heal)']);
-    expect(brief(ofPdTime(after('clock-skew process=pd-1')))).toBe('pd > clock pd-1 (heal-delay)');
-    expect(ofPdTime(after('kill process=pd-1'))).toBeNull();
+    expect(formatCause(pdTimeObstacle(after('clock-skew process=pd-1')))).toBe(
+      'pd > clock pd-1 (heal-delay)',
+    );
+    expect(pdTimeObstacle(after('kill process=pd-1'))).toBeNull();
   });
 
   test('needs its disk to start', () => {
     const at = after('stall-disk process=pd-1', 'kill process=pd-1', 'restart process=pd-1');
-    expect(brief(ofPdItself(at))).toBe('pd > disk-stalled pd-1 (heal)');
+    expect(formatCause(pdObstacle(at))).toBe('pd > disk-stalled pd-1 (heal)');
   });
 
   test('of the downstream cluster does not depend on the upstream one', () => {
-    expect(ofPd('capture-a', 'r-pd-1', after('kill process=pd-1'))).toBeNull();
-    expect(brief(ofPd('capture-a', 'r-pd-1', after('kill process=r-pd-1')))).toBe(
+    expect(pdRequestObstacle('capture-a', 'r-pd-1', after('kill process=pd-1'))).toBeNull();
+    expect(formatCause(pdRequestObstacle('capture-a', 'r-pd-1', after('kill process=r-pd-1')))).toBe(
       'pd > down r-pd-1 (restart)',
     );
   });
 });
 
 describe('three members with etcd inside, led by pd-1', () => {
-  const after = scriptsOn(tinyScenario({ ...NO_CHANGEFEED, ...THREE_PDS }), S);
+  const after = scriptRunnerFor(tinyScenario({ ...NO_CHANGEFEED, ...THREE_PDS }), S);
 
   test.each([
     [['kill process=pd-3'], null, null],
@@ -62,33 +79,35 @@ describe('three members with etcd inside, led by pd-1', () => {
     [['kill process=pd-3', 'slow-disk process=pd-2'], null, 'disk-slow pd-2 20000 (heal-delay)'],
   ])('PD and etcd need a leader and a majority: %j', (script, pd, etcd) => {
     const at = after(...script);
-    expect([brief(ofPdItself(at)), brief(ofEtcdItself(at))]).toEqual([pd, etcd]);
+    expect([formatCause(pdObstacle(at)), formatCause(etcdObstacle(at))]).toEqual([pd, etcd]);
   });
 
   test('a store that asks another member has to find the leader', () => {
-    expect(brief(ofPd('store-1', 'pd-2', after()))).toBe('pd > finding-pd store-1 (step)');
-    expect(brief(ofPd('store-1', 'pd-2', after('kill process=pd-2')))).toBe('pd > down pd-2 (timeout)');
-    expect(brief(ofPd('store-1', 'pd-1', after('cut-link from=store-1 to=pd-1')))).toBe(
+    expect(formatCause(pdRequestObstacle('store-1', 'pd-2', after()))).toBe('pd > finding-pd store-1 (step)');
+    expect(formatCause(pdRequestObstacle('store-1', 'pd-2', after('kill process=pd-2')))).toBe(
+      'pd > down pd-2 (timeout)',
+    );
+    expect(formatCause(pdRequestObstacle('store-1', 'pd-1', after('cut-link from=store-1 to=pd-1')))).toBe(
       'pd > link-cut store-1 pd-1 (heal)',
     );
   });
 
   test('any member that reaches the leader gives access to etcd', () => {
     const at = after('cut-link from=store-1 to=pd-1');
-    expect([ofReachingEtcd('store-1', at), ofEtcd('store-1', 'pd-2', at)]).toEqual([null, null]);
-    expect(brief(ofEtcd('store-1', 'pd-1', at))).toBe('link-cut store-1 pd-1 (timeout)');
+    expect([etcdPathObstacle('store-1', at), etcdWriteObstacle('store-1', 'pd-2', at)]).toEqual([null, null]);
+    expect(formatCause(etcdWriteObstacle('store-1', 'pd-1', at))).toBe('link-cut store-1 pd-1 (timeout)');
   });
 
   test('without a leader of etcd, nobody’s way to it is blamed', () => {
     const at = after('kill process=pd-1');
-    expect([ofReachingEtcd('store-1', at), brief(ofEtcd('store-1', 'pd-2', at))]).toEqual([
+    expect([etcdPathObstacle('store-1', at), formatCause(etcdWriteObstacle('store-1', 'pd-2', at))]).toEqual([
       null,
       'down pd-1 (pd-election)',
     ]);
   });
 
   test('a leader that cannot save its window is replaced', () => {
-    expect(brief(ofPdTime(withWindow(0, after('stall-disk process=pd-1'))))).toBe(
+    expect(formatCause(pdTimeObstacle(withWindow(0, after('stall-disk process=pd-1'))))).toBe(
       'pd > disk-stalled pd-1 (pd-election)',
     );
   });

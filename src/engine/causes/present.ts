@@ -8,7 +8,7 @@ import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { regionsOf } from '../servers/regions.ts';
 
 /** A run at one moment, with a cache for the search for causes. Many waits lead to the same Region or link, so each is looked up once. */
-export class Present {
+export class RunMoment {
   readonly world: World;
   /** True if a process is stopped or a fault is active. Otherwise only what is late needs to be examined. */
   readonly isDisturbed: boolean;

@@ -3,34 +3,41 @@ import { must } from '../../base/assert.ts';
 import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
-import { finding } from './finding.ts';
-import type { Present } from './present.ts';
+import { obstacleFrom } from './finding.ts';
+import type { RunMoment } from './present.ts';
 import {
-  ofApplying,
-  ofConfirming,
-  ofMerge,
-  ofOutdated,
-  ofRequest,
-  ofWriting,
+  applyObstacle,
+  checkLeaderObstacle,
+  mergeObstacle,
+  staleEpochObstacle,
+  requestObstacle,
+  writeObstacle,
   regionLeadership,
 } from './region.ts';
-import { amend, brief, NO_CHANGEFEED, regionOf, scriptsOn, tinyScenario } from './testing.ts';
+import {
+  overrideResult,
+  formatCause,
+  NO_CHANGEFEED,
+  regionOf,
+  scriptRunnerFor,
+  tinyScenario,
+} from './testing.ts';
 import type { Script } from './testing.ts';
 
-const after = scriptsOn(tinyScenario(NO_CHANGEFEED), S);
+const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
 
-const storeOf = (at: Present, id: string) => storeActor(at.world.process(id));
+const storeOf = (at: RunMoment, id: string) => storeActor(at.world.process(id));
 
 /** Makes the replicas of `store` report these waits. */
-function waiting(store: string, waits: Partial<ReplicaWaits>, at: Present): Present {
-  amend(storeOf(at, store), 'waits', waits);
+function waiting(store: string, waits: Partial<ReplicaWaits>, at: RunMoment): RunMoment {
+  overrideResult(storeOf(at, store), 'waits', waits);
   return at;
 }
 
 describe('the leadership of a Region', () => {
-  const leadership = (at: Present) => {
+  const leadership = (at: RunMoment) => {
     const { leader, heirs, lost } = regionLeadership(regionOf(at, 1), at);
-    return [leader, heirs, brief(lost)];
+    return [leader, heirs, formatCause(lost)];
   };
 
   test('survives the loss of one follower', () => {
@@ -68,9 +75,9 @@ describe('the leadership of a Region', () => {
   });
 
   /** Makes the replica on `store` consider itself leader, in a term that differs by `terms` from the real leader's. */
-  function withRival(store: string, terms: number, at = after()): Present {
+  function withRival(store: string, terms: number, at = after()): RunMoment {
     const { raft } = must(storeOf(at, 'store-1').replica(1), 'leader');
-    amend(storeOf(at, store), 'replica', {
+    overrideResult(storeOf(at, store), 'replica', {
       isLeader: true,
       raft: { term: raft.term + terms } as typeof raft,
     });
@@ -86,7 +93,7 @@ describe('the leadership of a Region', () => {
 
   test('is awaited by a request that has gone to a former leader', () => {
     const at = withRival('store-2', -1);
-    expect(brief(ofRequest('client-1', 'store-2', regionOf(at, 1), at, () => null))).toBe(
+    expect(formatCause(requestObstacle('client-1', 'store-2', regionOf(at, 1), at, () => null))).toBe(
       'former-leader store-2 1 (timeout)',
     );
   });
@@ -95,8 +102,10 @@ describe('the leadership of a Region', () => {
 test('a request needs the way to the leader and its work there, and gives another store up after a timeout', () => {
   const request = (store: string | null, ...script: Script) => {
     const at = after(...script);
-    return brief(
-      ofRequest('client-1', store, regionOf(at, 1), at, (leader) => finding(['cause.congested', leader], [])),
+    return formatCause(
+      requestObstacle('client-1', store, regionOf(at, 1), at, (leader) =>
+        obstacleFrom(['cause.congested', leader], []),
+      ),
     );
   };
   expect([request(null), request('store-1'), request('store-3')]).toEqual(
@@ -108,7 +117,7 @@ test('a request needs the way to the leader and its work there, and gives anothe
 });
 
 describe('a write at the leader', () => {
-  const writing = (at: Present) => brief(ofWriting('store-1', regionOf(at, 1), at));
+  const writing = (at: RunMoment) => formatCause(writeObstacle('store-1', regionOf(at, 1), at));
 
   test('needs the disks of a majority, and the storage worker', () => {
     expect(writing(after('stall-disk process=store-3'))).toBeNull();
@@ -140,8 +149,8 @@ describe('a write at the leader', () => {
 
 describe('applying', () => {
   const STALL = 'stall-lane process=store-3 lane=apply';
-  const applying = (waits: Partial<ReplicaWaits>, at: Present) =>
-    brief(ofApplying('store-3', 1, waiting('store-3', waits, at)));
+  const applying = (waits: Partial<ReplicaWaits>, at: RunMoment) =>
+    formatCause(applyObstacle('store-3', 1, waiting('store-3', waits, at)));
 
   test('is stopped by a stalled worker only if there is something to apply, but always delayed by a slow one', () => {
     expect(applying({ isApplying: true }, after(STALL))).toBe('worker-stalled store-3 apply (heal)');
@@ -159,10 +168,14 @@ describe('applying', () => {
 
   test('holds back a replica that has missed a split, and with it the confirmation of the leader', () => {
     const at = after(STALL, 'splitRegion region=1 key=g', S / 2, 'kill process=store-2');
-    const outdated = [ofOutdated('store-3', 1, at), ofOutdated('store-1', 1, at), ofOutdated(null, 1, at)];
-    expect(outdated.map(brief)).toEqual(['worker-stalled store-3 apply (heal)', null, null]);
-    expect(ofOutdated('store-3', 2, waiting('store-3', { isApplying: true }, at))).toBeNull();
-    expect(brief(ofConfirming('store-1', regionOf(at, 1), at))).toBe(
+    const outdated = [
+      staleEpochObstacle('store-3', 1, at),
+      staleEpochObstacle('store-1', 1, at),
+      staleEpochObstacle(null, 1, at),
+    ];
+    expect(outdated.map(formatCause)).toEqual(['worker-stalled store-3 apply (heal)', null, null]);
+    expect(staleEpochObstacle('store-3', 2, waiting('store-3', { isApplying: true }, at))).toBeNull();
+    expect(formatCause(checkLeaderObstacle('store-1', regionOf(at, 1), at))).toBe(
       'majority 1 > several worker-stalled store-3 apply down store-2 (restart)',
     );
   });
@@ -171,14 +184,14 @@ describe('applying', () => {
 test('a leader needs the check-leader worker of a follower, and not its own', () => {
   const confirming = (store: string) => {
     const at = after('kill process=store-3', `stall-lane process=${store} lane=check-leader`);
-    return ofConfirming('store-1', regionOf(at, 1), at)?.who;
+    return checkLeaderObstacle('store-1', regionOf(at, 1), at)?.who;
   };
   expect([confirming('store-1'), confirming('store-2')]).toEqual([undefined, ['store-2', 'store-3']]);
 });
 
 test('a merge is a step, which also needs a leader in the other Region', () => {
   const merge = (mergesWith: number, ...script: Script) =>
-    brief(ofMerge('store-1', 1, waiting('store-1', { mergesWith }, after(...script))));
+    formatCause(mergeObstacle('store-1', 1, waiting('store-1', { mergesWith }, after(...script))));
   expect([merge(0), merge(2), merge(2, 'kill process=store-2')]).toEqual([
     null,
     'merging 1 (step)',

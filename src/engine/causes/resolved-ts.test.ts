@@ -7,22 +7,29 @@ import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
 import { spanLateUs } from './lateness.ts';
-import type { Present } from './present.ts';
-import { isRangeLate, ofRanges, ofResolvedTs } from './resolved-ts.ts';
-import { amend, brief, regionOf, scriptsOn, SETTLED_AT as NOW, tinyScenario } from './testing.ts';
+import type { RunMoment } from './present.ts';
+import { isRangeLate, rangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
+import {
+  overrideResult,
+  formatCause,
+  regionOf,
+  scriptRunnerFor,
+  SETTLED_AT as NOW,
+  tinyScenario,
+} from './testing.ts';
 
-const after = scriptsOn(tinyScenario());
+const after = scriptRunnerFor(tinyScenario());
 
 type Waits = Partial<NonNullable<ReturnType<ReturnType<typeof storeActor>['resolverWaits']>>>;
 
 /** Makes the resolver of store 1 report these waits. */
-function waiting(waits: Waits, at = after()): Present {
-  amend(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
+function waiting(waits: Waits, at = after()): RunMoment {
+  overrideResult(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
   return at;
 }
 
 describe('the range of Region 1 at capture-a', () => {
-  function rangeOf(changes: Partial<AwaitedRange['subscription']>, at: Present): AwaitedRange {
+  function rangeOf(changes: Partial<AwaitedRange['subscription']>, at: RunMoment): AwaitedRange {
     const { range, subscription } = must(
       captureActor(at.world.process('capture-a')).waits('cf').spans[0]?.ranges[0],
       'range',
@@ -30,7 +37,7 @@ describe('the range of Region 1 at capture-a', () => {
     return { range, subscription: changes && { ...must(subscription, 'subscription'), ...changes } };
   }
   const causeOf = (changes: Parameters<typeof rangeOf>[0], isAwaited: boolean, at = after()) =>
-    brief(ofRanges('capture-a', 'pd-1', [rangeOf(changes, at)], isAwaited, at));
+    formatCause(rangesObstacle('capture-a', 'pd-1', [rangeOf(changes, at)], isAwaited, at));
 
   test('is late by the age of its resolved ts, and without one by the age of its subscription', () => {
     const at = after();
@@ -74,7 +81,7 @@ describe('the range of Region 1 at capture-a', () => {
 });
 
 describe('a round of the leader', () => {
-  const round = (at: Present) => brief(ofResolvedTs('store-1', regionOf(at, 1), at));
+  const round = (at: RunMoment) => formatCause(resolvedTsObstacle('store-1', regionOf(at, 1), at));
   const NEXT = 'next-round store-1 (step)';
 
   test('needs PD and its clock, and waits for a silent store until a timeout', () => {
@@ -105,7 +112,7 @@ describe('a round of the leader', () => {
       };
       const at = waiting({ lock: { ...lock, sinceUs: NOW - ms * MS } });
       Object.assign(storeActor(at.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
-      return ofResolvedTs('store-1', regionOf(at, 1), at)?.says[0];
+      return resolvedTsObstacle('store-1', regionOf(at, 1), at)?.says[0];
     };
     expect([behind(10), behind(200)]).toEqual(['cause.next-round', 'cause.lock-abandoned']);
   });

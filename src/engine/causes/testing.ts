@@ -10,7 +10,7 @@ import { createCore } from '../core.ts';
 import type { EngineCore } from '../core.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { Present } from './present.ts';
+import { RunMoment } from './present.ts';
 
 /** Test helpers around a small cluster on production timers, which simulates about 250 events a second while idle. */
 
@@ -54,7 +54,7 @@ export function commandAt(at: number, line: string): ScenarioCommand {
 export type Script = readonly (string | number)[];
 
 /** Plays a scenario to `from` once. Each call of the returned function plays a script on a copy from there, and returns the last moment. */
-export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script: Script) => Present {
+export function scriptRunnerFor(scenario: ScenarioDoc, from = SETTLED_AT): (...script: Script) => RunMoment {
   let settled: Run | null = null;
   return (...script) => {
     if (settled === null) {
@@ -72,7 +72,7 @@ export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script:
     run.scenario = { ...scenario, commands: [...scenario.commands, ...commands] };
     run.advance(at, Infinity);
     assert(run.conductor.refusals.length === 0, `refused: ${JSON.stringify(run.conductor.refusals)}`);
-    return new Present(run);
+    return new RunMoment(run);
   };
 }
 
@@ -84,12 +84,12 @@ export function coreAt(scenario: ScenarioDoc, until: number): EngineCore {
   return built.value;
 }
 
-export function regionOf(at: Present, id: RegionId): Region {
+export function regionOf(at: RunMoment, id: RegionId): Region {
   return must(at.regions('upstream').byId(id), `Region ${id}`).region;
 }
 
 /** Stubs a method of one object so that some fields of its result are overridden, such as the list of what a server awaits. */
-export function amend<K extends string, R extends object | null>(
+export function overrideResult<K extends string, R extends object | null>(
   object: Record<K, (...args: never[]) => R>,
   method: K,
   changes: Partial<NonNullable<NoInfer<R>>>,
@@ -99,7 +99,7 @@ export function amend<K extends string, R extends object | null>(
 }
 
 /** Formats a cause in one line, such as `leader 1 > down store-1 (election)`: its chain, its root, and what ends it. */
-export function brief(found: Pick<Cause, 'chain' | 'says' | 'end'> | null): string | null {
+export function formatCause(found: Pick<Cause, 'chain' | 'says' | 'end'> | null): string | null {
   if (found === null) return null;
   const path = [...found.chain, found.says].map((each) => each.flat(3).join(' ')).join(' > ');
   return `${path.replaceAll(/\b(cause|via)\./g, '')} (${found.end})`;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
-import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ViewPosition } from '../streaming/index.ts';
-import { brief, scriptsOn, tinyScenario } from './testing.ts';
+import { formatCause, scriptRunnerFor, tinyScenario } from './testing.ts';
 import { viewCause } from './view.ts';
 
-const after = scriptsOn(tinyScenario(), S);
+const after = scriptRunnerFor(tinyScenario(), S);
 
 /** Builds a view's position. Its causes need only processes, so the small cluster's stand in for a streaming cluster's. */
-function viewHeldBy(last: ViewHeld | null, more: Partial<ViewPosition> = {}): ViewPosition {
+function viewHeldBy(last: ViewHoldReason | null, more: Partial<ViewPosition> = {}): ViewPosition {
   const view: Partial<ViewPosition> = {
     path: 'mv/v',
     changefeed: 'cf',
@@ -40,7 +40,7 @@ test('a view that is on time has no cause, and a late one has waited for its age
 });
 
 test('a node that meta does not hear is dropped after a timeout, if meta runs and reaches another', () => {
-  const held = (last: ViewHeld, ...script: string[]) => viewCause(viewHeldBy(last), after(...script));
+  const held = (last: ViewHoldReason, ...script: string[]) => viewCause(viewHeldBy(last), after(...script));
   const [DOWN, KILL] = [['late.down', 'store-2'] as const, 'kill process=store-2'];
   expect(held(DOWN, KILL)).toMatchObject({
     chain: [],
@@ -52,13 +52,15 @@ test('a node that meta does not hear is dropped after a timeout, if meta runs an
     'restart',
     'restart',
   ]);
-  expect(brief(held(['late.paused', 'store-1'], 'pause process=store-1'))).toBe('paused store-1 (resume)');
+  expect(formatCause(held(['late.paused', 'store-1'], 'pause process=store-1'))).toBe(
+    'paused store-1 (resume)',
+  );
   expect(held(['late.next'], 'cut-link from=store-2 to=etcd-1')?.end).toBe('heal');
 });
 
 test('a view that waits for its changefeed has that one’s cause', () => {
   const at = after('kill process=capture-a');
-  expect(brief(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
+  expect(formatCause(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
     'late.feed cf 9 > changefeed cf > owner > down capture-a (lease)',
   );
   at.run.conductor.lost = true;

@@ -2,21 +2,21 @@ import { needsAction } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
-import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ViewPosition } from '../streaming/index.ts';
-import { ofServer } from './awaited.ts';
-import { ownership } from './captures.ts';
-import { ofChangefeed } from './changefeed.ts';
-import { causeOf, endedBy, finding, heaviest, isStop, via, work } from './finding.ts';
-import type { Found } from './finding.ts';
-import { between, ofDisk, ofLink, ofProcess } from './obstacles.ts';
-import type { Present } from './present.ts';
+import { serverObstacle } from './awaited.ts';
+import { captureOwnership } from './captures.ts';
+import { changefeedObstacle } from './changefeed.ts';
+import { causeOf, endedBy, obstacleFrom, heaviest, isStop, withChainLink, normalWork } from './finding.ts';
+import type { MaybeObstacle } from './finding.ts';
+import { roundTripObstacle, diskObstacle, linkObstacle, processObstacle } from './obstacles.ts';
+import type { RunMoment } from './present.ts';
 
 /**
  * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function
  * continues from the last link of that chain.
  */
-export function viewCause(view: ViewPosition, at: Present): Cause | null {
+export function viewCause(view: ViewPosition, at: RunMoment): Cause | null {
   const chain = view.heldBy();
   const last = chain.at(-1);
   if (last === undefined) return null;
@@ -28,7 +28,7 @@ export function viewCause(view: ViewPosition, at: Present): Cause | null {
 }
 
 /** Returns what delays a materialized view's next commit, even if the view is not late yet. */
-export function ofView(view: ViewPosition, at: Present): Found {
+export function viewObstacle(view: ViewPosition, at: RunMoment): MaybeObstacle {
   return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, at), view, at);
 }
 
@@ -36,53 +36,63 @@ export function ofView(view: ViewPosition, at: Present): Found {
  * If the obstacle is a compute node that meta cannot hear, records that a timeout will end it: meta drops the node, and moves its views if
  * it can reach another.
  */
-function untilMoved(found: Found, { servers: { meta }, nodes, expiries }: ViewPosition, at: Present): Found {
+function untilMoved(
+  found: MaybeObstacle,
+  { servers: { meta }, nodes, expiries }: ViewPosition,
+  at: RunMoment,
+): MaybeObstacle {
   const silent = found?.who.find(
-    (id) => nodes.includes(id) && isStop(ofProcess(id, at) ?? ofLink(id, meta, at)),
+    (id) => nodes.includes(id) && isStop(processObstacle(id, at) ?? linkObstacle(id, meta, at)),
   );
-  if (found === null || silent === undefined || !needsAction(found) || ofProcess(meta, at) !== null)
+  if (found === null || silent === undefined || !needsAction(found) || processObstacle(meta, at) !== null)
     return found;
   const members = expiries();
-  const hasHeir = [...members.keys()].some((node) => !isStop(between(meta, node, at)));
+  const hasHeir = [...members.keys()].some((node) => !isStop(roundTripObstacle(meta, node, at)));
   return hasHeir ? endedBy('timeout', found, members.get(silent) ?? null) : found;
 }
 
 /** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
 export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause {
-  return causeOf(finding(['cause.view-stopped', reason], [], { end: 'change' }), since);
+  return causeOf(obstacleFrom(['cause.view-stopped', reason], [], { end: 'change' }), since);
 }
 
-function ofLastLink(last: ViewHeld, view: ViewPosition, at: Present): Found {
+function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: RunMoment): MaybeObstacle {
   const { meta, storage } = view.servers;
-  const orPath = (found: Found) => heaviest(ofPath(view, at), found);
+  const orPath = (found: MaybeObstacle) => heaviest(ofPath(view, at), found);
   switch (last[0]) {
     case 'late.down':
     case 'late.paused':
-      return ofProcess(last[1], at);
+      return processObstacle(last[1], at);
     case 'late.storage':
-      return heaviest(ofServer(last[1], storage, at), orPath(work(['cause.view-checkpoint'], [storage])));
+      return heaviest(
+        serverObstacle(last[1], storage, at),
+        orPath(normalWork(['cause.view-checkpoint'], [storage])),
+      );
     case 'late.commit':
-      return heaviest(ofDisk(meta, at), work(['cause.view-checkpoint'], [meta]));
+      return heaviest(diskObstacle(meta, at), normalWork(['cause.view-checkpoint'], [meta]));
     case 'late.commit-backlog':
-      return heaviest(ofDisk(meta, at), finding(['cause.commits-slow', meta], [meta], { end: 'change' }));
+      return heaviest(
+        diskObstacle(meta, at),
+        obstacleFrom(['cause.commits-slow', meta], [meta], { end: 'change' }),
+      );
     case 'late.network':
-      return orPath(between(meta, last[1], at));
+      return orPath(roundTripObstacle(meta, last[1], at));
     case 'late.busy':
-      return finding(['cause.view-slow', last[1], last[2]], [last[2]]);
+      return obstacleFrom(['cause.view-slow', last[1], last[2]], [last[2]]);
     case 'late.restart':
       return orPath(
-        finding(['cause.view-restarting', last[1], last[2]], [meta], { since: at.world.now - last[3] }),
+        obstacleFrom(['cause.view-restarting', last[1], last[2]], [meta], { since: at.world.now - last[3] }),
       );
     case 'late.feed':
-      return heaviest(work(['cause.view-checkpoint'], [meta]), ofSource(view, at));
+      return heaviest(normalWork(['cause.view-checkpoint'], [meta]), ofSource(view, at));
     case 'late.next':
-      return orPath(work(['cause.view-checkpoint'], [meta]));
+      return orPath(normalWork(['cause.view-checkpoint'], [meta]));
     case 'late.never':
-      return finding(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
+      return obstacleFrom(['cause.view-slow', last[1], view.process], [view.process], { end: 'change' });
     case 'late.snapshot':
     case 'late.topic':
     case 'late.log':
-      return orPath(finding(['cause.view-backfill', last[1]], [view.process]));
+      return orPath(obstacleFrom(['cause.view-backfill', last[1]], [view.process]));
     default:
       return null;
   }
@@ -92,23 +102,29 @@ function ofLastLink(last: ViewHeld, view: ViewPosition, at: Present): Found {
  * Returns what delays a view's barrier, which goes from meta through the nodes of the view's graph to storage; its commit then goes to the
  * frontend.
  */
-function ofPath({ servers: { meta, frontend, storage }, channels }: ViewPosition, at: Present): Found {
+function ofPath(
+  { servers: { meta, frontend, storage }, channels }: ViewPosition,
+  at: RunMoment,
+): MaybeObstacle {
   const links = channels().flatMap(([from, to]) => [
-    between(meta, to, at),
-    between(to, from, at),
-    ofServer(to, storage, at),
+    roundTripObstacle(meta, to, at),
+    roundTripObstacle(to, from, at),
+    serverObstacle(to, storage, at),
   ]);
-  return heaviest(...links, ofDisk(meta, at), between(meta, frontend, at));
+  return heaviest(...links, diskObstacle(meta, at), roundTripObstacle(meta, frontend, at));
 }
 
 /** Returns what delays a view's watermarks, which go from the changefeed's owner through the broker to the nodes that read the topic. */
-function ofSource(view: ViewPosition, at: Present): Found {
+function ofSource(view: ViewPosition, at: RunMoment): MaybeObstacle {
   const {
     changefeed,
     servers: { broker },
   } = view;
-  if (at.run.conductor.lost) return finding(['cause.disaster'], [], { end: 'recovery' });
-  const { owner } = ownership(changefeed, at);
-  const sending = heaviest(ofChangefeed(changefeed, at), owner === null ? null : ofServer(owner, broker, at));
-  return heaviest(via(['via.changefeed', changefeed], sending), ofPath(view, at));
+  if (at.run.conductor.lost) return obstacleFrom(['cause.disaster'], [], { end: 'recovery' });
+  const { owner } = captureOwnership(changefeed, at);
+  const sending = heaviest(
+    changefeedObstacle(changefeed, at),
+    owner === null ? null : serverObstacle(owner, broker, at),
+  );
+  return heaviest(withChainLink(['via.changefeed', changefeed], sending), ofPath(view, at));
 }

@@ -2,23 +2,23 @@ import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import type { DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
+import type { DrillMethod, DisasterForecast, Rehearsal } from '../../model/drill.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { impossible } from '../actions/index.ts';
+import { whyImpossible } from '../actions/index.ts';
 import { Analysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/judges.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { undoSqlOf } from '../recovery/index.ts';
-import { Prospects } from './prospects.ts';
+import { LossEstimator } from './prospects.ts';
 
 /** A computation that yields now and then, so that the page can do other work in between. */
-export type Sliced<T> = Generator<void, T>;
+export type YieldingWork<T> = Generator<void, T>;
 
 /** A run together with its analysis. */
 interface Judged {
@@ -38,8 +38,8 @@ const MISSING_MAX = 200;
  *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a rehearsal
  */
 export class Drill {
-  private readonly prospects: Prospect[] = [];
-  private readonly watermarks: Prospects;
+  private readonly prospects: DisasterForecast[] = [];
+  private readonly watermarks: LossEstimator;
   private readonly copies: Judged[];
   /** The copy from which the last rehearsal began. The next rehearsal usually tries another recovery method at the same moment. */
   private last: Judged;
@@ -50,7 +50,7 @@ export class Drill {
     untilUs: SimTime,
   ) {
     this.untilUs = Math.min(untilUs, SPAN_US);
-    this.watermarks = new Prospects(calm.run.scenario);
+    this.watermarks = new LossEstimator(calm.run.scenario);
     calm.run.listener = ({ event }) => this.watermarks.observe(event);
     this.last = copyOf(calm);
     this.copies = [this.last];
@@ -76,7 +76,7 @@ export class Drill {
   }
 
   /** Plays the run until it drains, and returns what a disaster would cost at each sample. */
-  *survey(): Sliced<readonly Prospect[]> {
+  *survey(): YieldingWork<readonly DisasterForecast[]> {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.rest.drained) {
       run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_US), Infinity);
@@ -87,7 +87,7 @@ export class Drill {
     return this.prospects;
   }
 
-  *rehearse(at: SimTime, way: DrillWay, mode?: UndoMode): Sliced<Rehearsal> {
+  *rehearse(at: SimTime, way: DrillMethod, mode?: UndoMode): YieldingWork<Rehearsal> {
     const { run, analysis } = yield* this.copyAt(at);
     const heard: { refusal: Rehearsal['refusal']; served: boolean } = {
       refusal: null,
@@ -120,7 +120,7 @@ export class Drill {
     };
   }
 
-  private *copyAt(at: SimTime): Sliced<Judged> {
+  private *copyAt(at: SimTime): YieldingWork<Judged> {
     const before = [...this.copies, this.last].filter(({ run }) => run.world.now <= at);
     const copy = copyOf(before.reduce((a, b) => (a.run.world.now > b.run.world.now ? a : b)));
     if (copy.run.world.now === at) return copy;
@@ -134,7 +134,7 @@ export class Drill {
 }
 
 /** Runs a sliced computation to its end without pausing. */
-export function atOnce<T>(work: Sliced<T>): T {
+export function runToCompletion<T>(work: YieldingWork<T>): T {
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
@@ -168,7 +168,7 @@ function copyOf({ run, analysis }: Judged): Judged {
 /** Performs `action` as a command at the current time, so that the copy's commands can replay it. Returns the refusal, or null. */
 function act(run: Run, action: Action): RefusalStatement | null {
   const { scenario, world, conductor } = run;
-  const reason = impossible(action, conductor.situation(scenario, world));
+  const reason = whyImpossible(action, conductor.situation(scenario, world));
   if (reason !== null) return reason;
   run.scenario = {
     ...scenario,

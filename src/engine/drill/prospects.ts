@@ -1,4 +1,4 @@
-import type { DataLoss, Prospect } from '../../model/drill.ts';
+import type { DataLoss, DisasterForecast } from '../../model/drill.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -7,10 +7,10 @@ import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { AckedWrites } from '../recovery/index.ts';
-import { changefeedWithPoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
+import { changefeedWithSyncpoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
 
 /** Tracks one changefeed's watermarks, to estimate what each recovery method would lose in a disaster. */
-export class Prospects {
+export class LossEstimator {
   private readonly spans = new Map<string, Ts>();
   private readonly marks = { flushed: TS_ZERO, durable: TS_ZERO, checkpoint: TS_ZERO, syncpoint: TS_ZERO };
   private secondaryTs = TS_ZERO;
@@ -24,7 +24,7 @@ export class Prospects {
   private readonly elsewhere = new Set<ChangefeedId>();
 
   constructor(scenario: ScenarioDoc) {
-    this.pointsOf = changefeedWithPoints(scenario)?.id;
+    this.pointsOf = changefeedWithSyncpoints(scenario)?.id;
     this.logOf = changefeedWithRedo(scenario)?.id;
     this.followed = this.logOf ?? this.pointsOf;
   }
@@ -67,7 +67,7 @@ export class Prospects {
     }
   }
 
-  at(at: SimTime, acked: AckedWrites): Prospect {
+  at(at: SimTime, acked: AckedWrites): DisasterForecast {
     const { marks, secondaryTs, spans } = this;
     const asOf = (ts: Ts | null): DataLoss | null =>
       ts === TS_ZERO ? null : dataLossOf(acked.missing(ts), at, ts);

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { US_PER_S as S } from '../../model/time.ts';
 import { recordOf } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
-import { Anyway } from './anyway.ts';
+import { BaselineEvents } from './anyway.ts';
 
 const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2, store: 1 } as const;
 
 /** Whether `event` at `at` counts as happening anyway, if `other` happens at 5 s and at 20 s without the commands. */
 function happensAnyway(other: PartialEvent, event: PartialEvent, at = 5 * S): boolean {
-  const anyway = new Anyway();
+  const anyway = new BaselineEvents();
   for (const when of [5 * S, 20 * S]) anyway.note(recordOf(when, other));
   return anyway.has(recordOf(at, event));
 }

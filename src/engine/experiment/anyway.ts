@@ -8,7 +8,7 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 const APART_MAX_US = US_PER_S;
 
 /** The elections and other recoveries in the run without the commands. An event that happens there too was not caused by the commands. */
-export class Anyway {
+export class BaselineEvents {
   private readonly moments = new Map<string, number[]>();
 
   note({ at, event }: TraceRecord): void {

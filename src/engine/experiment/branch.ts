@@ -1,4 +1,4 @@
-import type { Figures, ReaderFigures } from '../../model/experiment.ts';
+import type { ExperimentFigures, ReaderFigures } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Journal } from '../journal/journal.ts';
@@ -41,7 +41,7 @@ export class Branch {
   }
 
   /** Returns the metrics from the start of the branch up to `at`, a time that the branch has passed. */
-  figuresAt(at: SimTime): Figures {
+  figuresAt(at: SimTime): ExperimentFigures {
     const { run, from } = this;
     const readers = this.readers.findLast((sample) => sample.at <= at)?.figures;
     return {

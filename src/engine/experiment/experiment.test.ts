@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { OBSERVED_US } from '../../model/experiment.ts';
+import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
@@ -49,9 +49,9 @@ describe('a command without an effect', () => {
     const { experiment } = opened(IDLE, [HARMLESS]);
     let calls = 1;
     while (!experiment.advance(Infinity, Infinity)) calls++;
-    expect(calls).toBe(OBSERVED_US / (100 * MS));
+    expect(calls).toBe(MIN_OBSERVATION_US / (100 * MS));
     expect(experiment.view(Infinity)).toMatchObject({
-      closedAt: AT + OBSERVED_US,
+      closedAt: AT + MIN_OBSERVATION_US,
       isCutShort: false,
       isPending: false,
       effects: [],
@@ -85,7 +85,7 @@ describe('a command without an effect', () => {
 test('of several commands, the last one counts for the time, and for how things stood before', () => {
   const lastAt = AT + 250 * MS;
   const { state } = closed(IDLE, ['transferLeader region=1 store=3', commandAt(lastAt, 'put key=a value=v')]);
-  expect(state.closedAt).toBe(lastAt + OBSERVED_US);
+  expect(state.closedAt).toBe(lastAt + MIN_OBSERVATION_US);
   expect(state.before?.leaders).toEqual([
     [1, 3],
     [2, 2],

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Run } from '../run/run.ts';
 
 /** Runs a copy ahead until a merge freezes the Region. Null if that takes longer than an election timeout. */
-export function findFreeze(copy: Run, region: RegionId): SimTime | null {
+export function findMergeFreeze(copy: Run, region: RegionId): SimTime | null {
   const { electionTicks, tickUs } = copy.scenario.config.raft;
   const end = copy.world.now + electionTicks * tickUs;
   const found: SimTime[] = [];

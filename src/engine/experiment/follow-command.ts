@@ -1,4 +1,4 @@
-import type { OwnWrite } from '../../model/experiment.ts';
+import type { CommandWriteProgress } from '../../model/experiment.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
@@ -18,10 +18,10 @@ export class CommandWatcher {
   /** `run` must be at a time before the command. */
   constructor(
     protected readonly run: Run,
-    protected readonly write: OwnWrite['write'],
+    protected readonly write: CommandWriteProgress['write'],
   ) {}
 
-  get followed(): OwnWrite {
+  get followed(): CommandWriteProgress {
     const { write, failedAt, endedAt } = this;
     return {
       write,
@@ -55,7 +55,7 @@ export class CommandWatcher {
 
 /** Runs a copy ahead to follow the write of a `put` or `delete` command. */
 export class CommandFollower extends CommandWatcher {
-  constructor(run: Run, write: OwnWrite['write']) {
+  constructor(run: Run, write: CommandWriteProgress['write']) {
     super(run, write);
     run.listener = (record) => this.note(record);
   }

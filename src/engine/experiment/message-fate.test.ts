@@ -3,12 +3,17 @@ import { must } from '../../base/assert.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
-import { batchOf, raftOf, recordOf, storeWith } from '../journal/testing.ts';
-import { FateWatcher } from './message-fate.ts';
+import { batchOf, raftMessageOf, recordOf, storeWith } from '../journal/testing.ts';
+import { LostMessageWatcher } from './message-fate.ts';
 
 const [THERE, BACK, OTHER] = ['store-1>store-2', 'store-2>store-1', 'store-3>store-2'];
-const append = (...indexes: number[]) => raftOf('MsgApp', { entries: indexes.map((index) => ({ index })) });
-const [HEARTBEAT, VOTE, GRANT] = [raftOf('MsgHeartbeat'), raftOf('MsgVote'), raftOf('MsgVoteResp')];
+const append = (...indexes: number[]) =>
+  raftMessageOf('MsgApp', { entries: indexes.map((index) => ({ index })) });
+const [HEARTBEAT, VOTE, GRANT] = [
+  raftMessageOf('MsgHeartbeat'),
+  raftMessageOf('MsgVote'),
+  raftMessageOf('MsgVoteResp'),
+];
 
 /** A world at 62 µs, with one message in flight. */
 function worldWith(flight: Delivery, leader = ''): World {
@@ -17,21 +22,21 @@ function worldWith(flight: Delivery, leader = ''): World {
 }
 
 /** Watches message 5, from store 1 to store 2 in Region 2, while these batches arrive. */
-function watched(lost: RaftMessage, later: readonly Delivery[] = [], leader = ''): FateWatcher {
-  const watcher = must(FateWatcher.of(5, worldWith(batchOf(5, THERE, [2, lost]), leader)), 'watcher');
+function watched(lost: RaftMessage, later: readonly Delivery[] = [], leader = ''): LostMessageWatcher {
+  const watcher = must(LostMessageWatcher.of(5, worldWith(batchOf(5, THERE, [2, lost]), leader)), 'watcher');
   for (const batch of later) watcher.onDelivered(batch, batch.dueAt);
   return watcher;
 }
 
 test('of a batch it watches a vote, else an append with entries, else the first message', () => {
   const labelOf = (...messages: RaftMessage[]) =>
-    FateWatcher.of(5, worldWith(batchOf(5, THERE, ...messages.map((each) => [2, each] as const))))?.fate
-      .label;
-  const broadcast = raftOf('MsgBroadcast', { entries: [{}] });
+    LostMessageWatcher.of(5, worldWith(batchOf(5, THERE, ...messages.map((each) => [2, each] as const))))
+      ?.fate.label;
+  const broadcast = raftMessageOf('MsgBroadcast', { entries: [{}] });
   expect(labelOf(HEARTBEAT, append(1), VOTE, GRANT)).toBe(labelOf(VOTE));
   expect(labelOf(HEARTBEAT, append(1), broadcast)).toBe('append');
   expect(labelOf(append(), HEARTBEAT)).toBe('append');
-  expect([labelOf(), FateWatcher.of(6, worldWith(batchOf(5, THERE)))]).toEqual([undefined, null]);
+  expect([labelOf(), LostMessageWatcher.of(6, worldWith(batchOf(5, THERE)))]).toEqual([undefined, null]);
 });
 
 test('a delayed message arrives, and only the first ending counts', () => {
@@ -42,10 +47,10 @@ test('a delayed message arrives, and only the first ending counts', () => {
 
 test.each<[string, RaftMessage, string, RaftMessage, string | undefined]>([
   ['entries by the first of them, from anyone', append(8, 9), OTHER, append(7, 8), 'resent'],
-  ['entries by a snapshot', append(8), THERE, raftOf('MsgSnap'), 'resent'],
+  ['entries by a snapshot', append(8), THERE, raftMessageOf('MsgSnap'), 'resent'],
   [
     'a broadcast by its entries',
-    raftOf('MsgBroadcast', { entries: [{ index: 8 }] }),
+    raftMessageOf('MsgBroadcast', { entries: [{ index: 8 }] }),
     OTHER,
     append(8),
     'resent',
@@ -53,8 +58,14 @@ test.each<[string, RaftMessage, string, RaftMessage, string | undefined]>([
   ['entries not by later ones', append(8), THERE, append(9), undefined],
   ['entries not by those for another replica', append(8), 'store-1>store-3', append(8), undefined],
   ['an empty append by a heartbeat', append(), THERE, HEARTBEAT, 'superseded'],
-  ['a reply by the next of its kind', raftOf('MsgAppResp'), THERE, raftOf('MsgAppResp'), 'superseded'],
-  ['a reply not by a heartbeat', raftOf('MsgAppResp'), THERE, HEARTBEAT, undefined],
+  [
+    'a reply by the next of its kind',
+    raftMessageOf('MsgAppResp'),
+    THERE,
+    raftMessageOf('MsgAppResp'),
+    'superseded',
+  ],
+  ['a reply not by a heartbeat', raftMessageOf('MsgAppResp'), THERE, HEARTBEAT, undefined],
   ['a heartbeat not by that of another sender', HEARTBEAT, OTHER, HEARTBEAT, undefined],
   ['a vote by no message', VOTE, THERE, VOTE, undefined],
 ])('a lost message is made up for: %s', (_, lost, way, later, how) => {
@@ -68,9 +79,9 @@ test('earlier messages, and those of other Regions, make up for nothing', () => 
 });
 
 test('it notes when the receiver first rejects an append', () => {
-  const rejection = raftOf('MsgAppResp', { reject: true });
+  const rejection = raftMessageOf('MsgAppResp', { reject: true });
   const later = [
-    batchOf(7, BACK, [2, raftOf('MsgAppResp')], [2, raftOf('MsgVoteResp', { reject: true })]),
+    batchOf(7, BACK, [2, raftMessageOf('MsgAppResp')], [2, raftMessageOf('MsgVoteResp', { reject: true })]),
     batchOf(8, 'store-3>store-1', [2, rejection]),
     batchOf(9, BACK, [2, rejection]),
     batchOf(10, BACK, [2, rejection]),
@@ -80,7 +91,7 @@ test('it notes when the receiver first rejects an append', () => {
 
 describe('after a lost vote', () => {
   const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2 } as const;
-  function endOnceElected(store: number, watcher: FateWatcher) {
+  function endOnceElected(store: number, watcher: LostMessageWatcher) {
     watcher.onRecord(recordOf(200, { ...ELECTED, store }));
     return watcher.fate.end;
   }

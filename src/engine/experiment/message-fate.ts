@@ -1,4 +1,4 @@
-import type { MessageFate } from '../../model/experiment.ts';
+import type { MessageRecovery } from '../../model/experiment.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
@@ -10,11 +10,11 @@ import { raftBatchOf } from '../frames/inspect-message.ts';
 import { raftLabel } from '../servers/flights.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 
-type Ending = NonNullable<MessageFate['end']>['how'];
+type Ending = NonNullable<MessageRecovery['end']>['how'];
 
 /** Watches the Raft traffic after one message was dropped or delayed, until it arrives or later messages make up for it. */
-export class FateWatcher {
-  fate: MessageFate;
+export class LostMessageWatcher {
+  fate: MessageRecovery;
   /** True once the candidate has begun another round of its election. */
   private isRepeated = false;
 
@@ -22,14 +22,14 @@ export class FateWatcher {
    * Creates a watcher; null unless message `seq` is a Raft batch in flight. Within the batch it watches a vote, else an append with
    * entries, else the first message.
    */
-  static of(seq: number, world: World): FateWatcher | null {
+  static of(seq: number, world: World): LostMessageWatcher | null {
     const flight = world.flight(seq);
     const items = (flight && raftBatchOf(flight.message)?.items) ?? [];
     const item =
       items.find(({ message }) => isOfElection(message)) ??
       items.find(({ message }) => message.entries.length > 0) ??
       items[0];
-    return flight === null || item === undefined ? null : new FateWatcher(flight, item, world);
+    return flight === null || item === undefined ? null : new LostMessageWatcher(flight, item, world);
   }
 
   private constructor(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { commandAt, NO_CHANGEFEED, scriptsOn, tinyScenario } from '../causes/testing.ts';
+import { commandAt, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from '../causes/testing.ts';
 import { Meter } from '../figures/meter.ts';
 import { Journal } from '../journal/journal.ts';
 import { RunPair } from './run-pair.ts';
@@ -11,7 +11,10 @@ const AT = 500 * MS;
 /** Builds a pair of runs with and without the first of the commands, which comes at `AT`. A put at 200 ms is the only write before them. */
 function pairOf(...commands: ScenarioCommand[]) {
   const earlier = [commandAt(100 * MS, 'get key=a'), commandAt(200 * MS, 'put key=a value=v')];
-  const { run } = scriptsOn({ ...tinyScenario(NO_CHANGEFEED), commands: [...earlier, ...commands] }, 0)();
+  const { run } = scriptRunnerFor(
+    { ...tinyScenario(NO_CHANGEFEED), commands: [...earlier, ...commands] },
+    0,
+  )();
   const journal = new Journal(50 * MS, new Meter(run));
   journal.follow(run);
   run.advance(AT - 1, Infinity);

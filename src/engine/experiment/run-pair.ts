@@ -1,4 +1,4 @@
-import type { Figures, Pair, Twins } from '../../model/experiment.ts';
+import type { ExperimentFigures, PairComparison, PairedWrite } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -9,7 +9,7 @@ import type { Journal } from '../journal/journal.ts';
 import { differencesOf } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { Branch } from './branch.ts';
-import { twinsOf } from './twins.ts';
+import { matchWrites } from './twins.ts';
 import type { TestWrites } from './twins.ts';
 
 /** The normal write latency is the median over this long before the commands. */
@@ -67,7 +67,7 @@ export class RunPair {
   }
 
   /** Compares the two runs up to `to`. `ranges` are the key ranges of the Regions that the commands name. */
-  upTo(to: SimTime, ranges: readonly KeyRange[]): Pair {
+  upTo(to: SimTime, ranges: readonly KeyRange[]): PairComparison {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
     const writesOf = ({ journal }: Branch) =>
       ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
@@ -75,7 +75,7 @@ export class RunPair {
     // question.
     const isNews = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
-    const twins = twinsOf(writesOf(this.with), writesOf(this.without), ranges, this.tests);
+    const twins = matchWrites(writesOf(this.with), writesOf(this.without), ranges, this.tests);
     const { waitsUs } = this.with.journal;
     const ofLoad = withoutDelays(
       figures.with,
@@ -93,7 +93,7 @@ export class RunPair {
  * Subtracts the test writes' delays from the mean latencies. Under a light load, one delayed test write would suggest that all writes were
  * slower.
  */
-function withoutDelays(figures: Figures, testWrites: readonly Twins[]): Figures {
+function withoutDelays(figures: ExperimentFigures, testWrites: readonly PairedWrite[]): ExperimentFigures {
   const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;
   const delayMs = testWrites.reduce((sum, { withUs, withoutUs }) => sum + withUs - withoutUs, 0) / US_PER_MS;
   const lowered = (meanMs: number | null, count: number) =>

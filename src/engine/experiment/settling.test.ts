@@ -3,8 +3,13 @@ import type { ReaderFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { commandAt, NO_CHANGEFEED, scriptsOn, THREE_PDS, tinyScenario } from '../causes/testing.ts';
-import { CatchUp, isReliefPending, livesOnCachedTimestamps, observedUsOf } from './settling.ts';
+import { commandAt, NO_CHANGEFEED, scriptRunnerFor, THREE_PDS, tinyScenario } from '../causes/testing.ts';
+import {
+  CatchUpTracker,
+  isImprovementPending,
+  livesOnCachedTimestamps,
+  minExperimentUs,
+} from './settling.ts';
 
 /** A run's present lags, and its readers' gaps, in ms. */
 function figures(lags: Record<string, number>, gaps: Record<string, number> = {}, withoutServiceMs = 0) {
@@ -17,7 +22,7 @@ function figures(lags: Record<string, number>, gaps: Record<string, number> = {}
 
 describe('the run with the commands', () => {
   const WITHOUT = figures({ cf: 1_000, view: 2_000 });
-  const isLevel = (own: typeof WITHOUT) => new CatchUp().compare(own, WITHOUT, ['cf', 'new'], 0);
+  const isLevel = (own: typeof WITHOUT) => new CatchUpTracker().compare(own, WITHOUT, ['cf', 'new'], 0);
 
   test('is level while no changefeed is 250 ms further behind, no view 500 ms, and no reader waits', () => {
     expect(isLevel(figures({ cf: 1_250, view: 2_500 }, { a: 0 }))).toBe(true);
@@ -31,7 +36,7 @@ describe('the run with the commands', () => {
   });
 
   test('has caught up when its lag comes down, and is level once that has stayed down for 300 ms', () => {
-    const catchUp = new CatchUp();
+    const catchUp = new CatchUpTracker();
     const sample = (atMs: number, cf: number) => [
       catchUp.compare(figures({ cf }), WITHOUT, ['cf'], atMs * MS),
       catchUp.at,
@@ -63,7 +68,7 @@ describe('an experiment waits while the run without the commands is worse off', 
   });
   const OWN = figures({ other: 9_000, cf: 1_000, ended: 0 }, {}, 400);
   const isPending = (without: typeof OWN, differences: Effect[] = [], isWaiting = false) =>
-    isReliefPending({ with: OWN, without, differences }, isWaiting);
+    isImprovementPending({ with: OWN, without, differences }, isWaiting);
 
   test('in its writes, until it has been without service for twice as long', () => {
     const found = [difference('lag', 'cf'), difference('withoutService', null)];
@@ -87,7 +92,7 @@ describe('an experiment waits while the run without the commands is worse off', 
 test('a fault or a pause is observed for 3 s, a new capture until the owner has balanced, and views for 6 s', () => {
   const tiny = tinyScenario();
   const observedS = (lines: string[], horizonS = 100, scenario = tiny) =>
-    observedUsOf(
+    minExperimentUs(
       lines.map((line) => commandAt(0, line)),
       scenario,
       { commands: [0], horizonUs: horizonS * S },
@@ -105,7 +110,7 @@ test('raw writes live on cached timestamps while PD is lost until somebody acts'
     { ...idle, kind: 'bank', id: 'bank' },
   ];
   const scenario = tinyScenario({ ...NO_CHANGEFEED, ...THREE_PDS }, { workload });
-  const after = scriptsOn(scenario, S);
+  const after = scriptRunnerFor(scenario, S);
   const lives = (dead: number[], changes: Partial<ScenarioDoc> = {}) => {
     const { run } = after(...dead.map((n) => `kill process=pd-${n}`));
     run.scenario = { ...run.scenario, ...changes };

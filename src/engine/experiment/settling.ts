@@ -1,15 +1,15 @@
 import { needsAction } from '../../model/cause.ts';
 import type { ActionKind } from '../../model/command.ts';
-import { OBSERVED_US } from '../../model/experiment.ts';
-import type { ExperimentSpec, Figures } from '../../model/experiment.ts';
+import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
+import type { ExperimentSpec, ExperimentFigures } from '../../model/experiment.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
 import { isStop } from '../causes/finding.ts';
-import { ofPdItself } from '../causes/pd.ts';
-import { Present } from '../causes/present.ts';
+import { pdObstacle } from '../causes/pd.ts';
+import { RunMoment } from '../causes/present.ts';
 import { LAG_MIN_US } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 
@@ -26,10 +26,10 @@ const SAME_LAG_US = 250_000;
 /** A lag that has come down must stay down for this long to count as caught up. */
 const CONFIRMED_US = 300_000;
 
-type Compared = Pick<Figures, 'lags' | 'readers' | 'withoutServiceMs'>;
+type Compared = Pick<ExperimentFigures, 'lags' | 'readers' | 'withoutServiceMs'>;
 
 /** Follows how far the run with the commands is behind the run without them. */
-export class CatchUp {
+export class CatchUpTracker {
   /** When the changefeeds caught up after one had been behind; null while one is behind, or if none ever was. */
   at: SimTime | null = null;
   private wasBehind = false;
@@ -53,7 +53,7 @@ export class CatchUp {
  * True if the run without the commands is worse off, but not yet clearly enough to report. `isWaiting` is true if that run's writes are
  * waiting.
  */
-export function isReliefPending(
+export function isImprovementPending(
   { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
   isWaiting: boolean,
 ): boolean {
@@ -73,12 +73,12 @@ export function isReliefPending(
 export function livesOnCachedTimestamps(run: Run): boolean {
   const { config, workload } = run.scenario;
   if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
-  const lost = ofPdItself(new Present(run));
+  const lost = pdObstacle(new RunMoment(run));
   return lost !== null && isStop(lost) && needsAction(lost);
 }
 
 /** The minimum time for which an experiment stays open. */
-export function observedUsOf(
+export function minExperimentUs(
   commands: readonly ScenarioCommand[],
   { cluster, config }: ScenarioDoc,
   { horizonUs }: ExperimentSpec,
@@ -86,6 +86,6 @@ export function observedUsOf(
   const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
   if (cluster.streaming !== undefined) return VIEWS_US;
   // A new capture gets its share of spans only when the owner next balances.
-  if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + OBSERVED_US);
-  return has('fault', 'pause') ? LASTING_US : OBSERVED_US;
+  if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + MIN_OBSERVATION_US);
+  return has('fault', 'pause') ? LASTING_US : MIN_OBSERVATION_US;
 }

@@ -1,4 +1,4 @@
-import type { Pair, SlowedTestWrite, Twins } from '../../model/experiment.ts';
+import type { PairComparison, SlowedTestWrite, PairedWrite } from '../../model/experiment.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { KeyRange } from '../../model/region.ts';
@@ -19,18 +19,18 @@ export interface TestWrites {
 }
 
 /** Matches the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair is called twins. */
-export function twinsOf(
+export function matchWrites(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],
   ranges: readonly KeyRange[],
   { keys: testKeys, medianUs }: TestWrites,
-): Pick<Pair, 'retries' | 'twins' | 'testWrites'> {
+): Pick<PairComparison, 'retries' | 'twins' | 'testWrites'> {
   const nameOf = ({ at, key }: WriteRow): string => `${at} ${key}`;
   const isNamed = ({ key }: WriteRow) =>
     testKeys.includes(key) || ranges.some((range) => rangeContains(range, encodeRawKey(key)));
   const byName = new Map(others.filter(isNamed).map((write) => [nameOf(write), write]));
-  const retries: Twins[] = [];
-  const twins: Twins[] = [];
+  const retries: PairedWrite[] = [];
+  const twins: PairedWrite[] = [];
   const testWrites: SlowedTestWrite[] = [];
   for (const write of writes) {
     const twin = byName.get(nameOf(write));

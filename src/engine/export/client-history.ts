@@ -14,7 +14,7 @@ import { elementOf, mutationsOf } from '../../systems/client/operations/txn-prog
 import type { Slot } from '../../systems/client/slot.ts';
 import { workOf } from '../../systems/tikv-client/txn/send.ts';
 import { clients } from '../servers/clients.ts';
-import type { Edn, Ending, Moment, Operation } from './jepsen.ts';
+import type { Edn, OperationEnd, HistoryMoment, Operation } from './jepsen.ts';
 import { jepsen, keyword } from './jepsen.ts';
 
 /** A thread of a client, while it carries out a request. */
@@ -87,7 +87,7 @@ export class ClientHistory {
     return jepsen(this.operations, { order: this.order, at: this.lastAt });
   }
 
-  private now(): Moment {
+  private now(): HistoryMoment {
     return { order: this.order++, at: this.lastAt };
   }
 
@@ -123,7 +123,7 @@ export class ClientHistory {
     this.open.set(request, { slot, who, carrier, operation });
   }
 
-  private end(request: number, ending: Omit<Ending, keyof Moment>): void {
+  private end(request: number, ending: Omit<OperationEnd, keyof HistoryMoment>): void {
     const { operation } = must(this.open.get(request), 'an open operation');
     operation.ending = { ...ending, ...this.now() };
     if (operation.f !== 'txn') this.open.delete(request);

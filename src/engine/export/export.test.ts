@@ -4,11 +4,11 @@ import { createEngine } from '../index.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { jsonl } from './jsonl.ts';
 import { perfetto } from './perfetto.ts';
-import { record } from './recording.ts';
+import { recordForExport } from './recording.ts';
 import { shiviz, SHIVIZ_REGEX } from './shiviz.ts';
 
 function recording() {
-  const made = record({ ...must(libraryDoc('rawkv-case-1'), 'the story'), untilUs: 1_200_000 });
+  const made = recordForExport({ ...must(libraryDoc('rawkv-case-1'), 'the story'), untilUs: 1_200_000 });
   if (!made.ok) throw new Error(made.error);
   return made.value;
 }

@@ -9,13 +9,13 @@ export function keyword(name: string): Edn {
 }
 
 /** A point in a Jepsen history. `order` breaks ties within one microsecond. */
-export interface Moment {
+export interface HistoryMoment {
   readonly order: number;
   readonly at: SimTime;
 }
 
 /** How an operation ended. `fail`: it certainly had no effect. `info`: it may take effect at any later time, or never. */
-export interface Ending extends Moment {
+export interface OperationEnd extends HistoryMoment {
   readonly type: 'ok' | 'fail' | 'info';
   /** The operation's result; if absent, the value that it was invoked with. */
   readonly value?: Edn | undefined;
@@ -28,8 +28,8 @@ export interface Operation {
   readonly f: 'read' | 'write' | 'cas' | 'txn';
   value: Edn;
   readonly ttlS: number | undefined;
-  readonly invoked: Moment;
-  ending: Ending | null;
+  readonly invoked: HistoryMoment;
+  ending: OperationEnd | null;
 }
 
 /**
@@ -37,8 +37,8 @@ export interface Operation {
  * a thread then continues under a new process number, and uses one for each key of a batch. An operation still open at `end` is an `info`
  * too.
  */
-export function jepsen(operations: readonly Operation[], end: Moment): string[] {
-  const unanswered: Ending = { ...end, type: 'info', error: keyword('unanswered') };
+export function jepsen(operations: readonly Operation[], end: HistoryMoment): string[] {
+  const unanswered: OperationEnd = { ...end, type: 'info', error: keyword('unanswered') };
   const entries = operations
     .flatMap((operation) => [
       { operation, moment: operation.invoked, ending: null },

@@ -1,5 +1,5 @@
 import type { TraceRecord } from '../../model/trace.ts';
-import { wordedEvent } from '../../model/words/event.ts';
+import { formatEventFields } from '../../model/words/event.ts';
 import { english } from '../../model/words/index.ts';
 import type { Recording } from './recording.ts';
 
@@ -14,5 +14,5 @@ export function jsonl(recording: Recording, kinds: ReadonlySet<string> | null): 
 
 /** Formats a trace record as JSON, with its statements in English. */
 export function jsonOf(record: TraceRecord): string {
-  return JSON.stringify({ ...record, event: wordedEvent(record.event, english) });
+  return JSON.stringify({ ...record, event: formatEventFields(record.event, english) });
 }

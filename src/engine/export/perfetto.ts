@@ -1,6 +1,6 @@
 import { describe } from '../../model/describe.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Recording, Step } from './recording.ts';
+import type { Recording, RecordedStep } from './recording.ts';
 
 /** The Perfetto thread ids of a process's fixed lanes. The lanes of its Regions follow them. */
 const LANES = { sent: 1, message: 2, timer: 3, disk: 4, work: 5, other: 6, seen: 7 } as const;
@@ -49,7 +49,7 @@ class Writer {
     ];
   }
 
-  step({ item, records }: Step, kinds: ReadonlySet<string> | null): void {
+  step({ item, records }: RecordedStep, kinds: ReadonlySet<string> | null): void {
     const { message } = item;
     if (message !== null) this.message(item.seq, message);
     if (message?.dropped !== true) {
@@ -87,7 +87,7 @@ class Writer {
     });
   }
 
-  private message(seq: number, message: NonNullable<Step['item']['message']>): void {
+  private message(seq: number, message: NonNullable<RecordedStep['item']['message']>): void {
     const { from, to, label, sentAt, dropped, bytes, region } = message;
     const name = dropped ? `${label} (lost)` : label;
     const args = { to, bytes, ...(region === 0 ? {} : { region }) };

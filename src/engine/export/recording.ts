@@ -8,14 +8,14 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createEngine } from '../engine.ts';
 
 /** One queue item with everything that was observed while it was handled. */
-export interface Step {
+export interface RecordedStep {
   readonly item: SpaceTimeItem;
   readonly records: readonly TraceRecord[];
 }
 
 /** A run prepared for export: every queue item in the order of handling, and the records of what a user did from outside. */
 export interface Recording {
-  readonly steps: readonly Step[];
+  readonly steps: readonly RecordedStep[];
   readonly outside: readonly TraceRecord[];
   readonly ok: boolean;
 }
@@ -26,7 +26,7 @@ const WINDOW_US = 250 * US_PER_MS;
 const STEPS_MAX = 400_000;
 
 /** Runs `scenario` to its end and records what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
-export function record(scenario: ScenarioDoc): Result<Recording> {
+export function recordForExport(scenario: ScenarioDoc): Result<Recording> {
   const built = createEngine(scenario, { history: true });
   if (!built.ok) return built;
   const engine = built.value;

@@ -1,7 +1,7 @@
 import { describe } from '../../model/describe.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Recording, Step } from './recording.ts';
+import type { Recording, RecordedStep } from './recording.ts';
 
 /** The pattern with which ShiViz parses a line. It is written as the first line of the file. */
 export const SHIVIZ_REGEX = '(?<at>[0-9.]+ s) (?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<event>.*)';
@@ -36,7 +36,7 @@ export function shiviz(recording: Recording, kinds: ReadonlySet<string> | null):
 }
 
 /** Describes a step in one line; null if the step is not worth a line. */
-function wordsOf({ item, records }: Step, kinds: ReadonlySet<string> | null): string | null {
+function wordsOf({ item, records }: RecordedStep, kinds: ReadonlySet<string> | null): string | null {
   const shown = kinds === null ? records : records.filter((each) => kinds.has(each.event.kind));
   const said = shown.map((each: TraceRecord) => describe(each.event).replaceAll(/\s+/g, ' '));
   if (item.message === null || kinds !== null) return said.length === 0 ? null : said.join('; ');

@@ -1,5 +1,5 @@
-import { lastAtOrBelow } from '../../base/bisect.ts';
-import type { Age } from '../../model/figure-table.ts';
+import { lastIndexWhere } from '../../base/bisect.ts';
+import type { LagStats } from '../../model/figure-table.ts';
 import { lagAt } from '../../model/journal.ts';
 import type { Checkpoint, LagCurve, LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -8,7 +8,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 
 /** The timestamp that a checkpoint, a view or a recovery point has reached, and its age. `ts` is TS_ZERO before its first step. */
-export type Reached = Pick<Checkpoint, 'ts' | 'ageUs'>;
+export type ReachedTs = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
   readonly at: SimTime;
@@ -36,7 +36,7 @@ export class AgeLog {
   ) {}
 
   /** Logs the position at `at`, unless its age has merely grown with time. A jump of PD's clock is logged as a step too. */
-  note(at: SimTime, reached: Reached | null): void {
+  note(at: SimTime, reached: ReachedTs | null): void {
     const { steps } = this;
     const last = steps.at(-1)?.checkpoint ?? null;
     if (reached === null) {
@@ -149,12 +149,12 @@ export class AgeLog {
   }
 
   private indexAt(at: SimTime): number {
-    return lastAtOrBelow(this.steps, (step) => step.at <= at);
+    return lastIndexWhere(this.steps, (step) => step.at <= at);
   }
 }
 
 /** The present, worst and median age over a range, using whichever log is oldest at each moment. */
-export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): Age {
+export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): LagStats {
   const sorted = samplesOf(logs, from, to)
     .map(({ us }) => us)
     .sort((a, b) => a - b);

@@ -1,4 +1,4 @@
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { SimTime } from '../../model/time.ts';
 
 const BLOCK = 1_024;
@@ -16,12 +16,12 @@ interface Values {
 interface Block extends Values {
   readonly from: SimTime;
   readonly to: SimTime;
-  readonly sketch: Sketch;
+  readonly sketch: QuantileSketch;
 }
 
 /** The observations in a time range, and the times of the first and the last. If there are none, `from` is greater than `to`. */
-export interface Observed {
-  readonly sketch: Sketch;
+export interface RangeObservations {
+  readonly sketch: QuantileSketch;
   readonly from: SimTime;
   readonly to: SimTime;
 }
@@ -36,7 +36,7 @@ export class Observations {
     moments.push(at);
     values.push(value);
     if (values.length < BLOCK) return;
-    const sketch = new Sketch();
+    const sketch = new QuantileSketch();
     for (const each of values) sketch.add(each);
     this.blocks = [...this.blocks, { moments, values, from: moments[0] ?? at, to: at, sketch }].map(
       (block, i, all) =>
@@ -46,8 +46,8 @@ export class Observations {
   }
 
   /** Returns the observations from `from` to `to`, both included. */
-  between(from: SimTime, to: SimTime): Observed {
-    const found = { sketch: new Sketch(), from: Infinity, to: -Infinity };
+  between(from: SimTime, to: SimTime): RangeObservations {
+    const found = { sketch: new QuantileSketch(), from: Infinity, to: -Infinity };
     const addEach = ({ moments, values }: Values) =>
       moments.forEach((at, i) => {
         if (at < from || at > to) return;

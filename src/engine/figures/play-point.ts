@@ -1,6 +1,6 @@
 import type { Outcome } from '../../model/outcome.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
-import { crashedPoint, type PointAnswer } from '../../model/trade-off.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
+import { crashedPoint, type PointResults } from '../../model/trade-off.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { AnalysisHistory } from '../analysis/analysis-history.ts';
@@ -9,10 +9,10 @@ import { judgePoint } from '../outcome/point.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { summaryOf } from './summary.ts';
-import { attach, Meter } from './meter.ts';
+import { attachMeter, Meter } from './meter.ts';
 
 /** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
-export function playPoint(scenario: ScenarioDoc): PointAnswer {
+export function playPoint(scenario: ScenarioDoc): PointResults {
   try {
     const started = startRun(scenario, false);
     return started.ok ? play(started.value) : crashedPoint(started.error);
@@ -22,9 +22,9 @@ export function playPoint(scenario: ScenarioDoc): PointAnswer {
 }
 
 /** Plays a run and measures it as the page does, but keeps no keyframes and no trace. */
-function play(run: Run): PointAnswer {
+function play(run: Run): PointResults {
   const witness = new AnalysisHistory(run.scenario, true);
-  const meter = attach(new Meter(run), run);
+  const meter = attachMeter(new Meter(run), run);
   run.witness = witness;
   run.advance(run.scenario.untilUs, Infinity);
 
@@ -49,7 +49,7 @@ function whyTooShort(
 ): PointNote | null {
   const hadDisaster = scenario.commands.some((each) => each.do === 'disaster' && each.at <= now);
   const is = hadDisaster ? 'earlyDisaster' : 'shortRun';
-  if (scenario.cluster.changefeeds.some(hasPrecautions) && analysis.losses.isInFirstPeriod(now))
+  if (scenario.cluster.changefeeds.some(hasSyncpointsOrRedo) && analysis.losses.isInFirstPeriod(now))
     return { is, about: '' };
   const isRunning = (id: string) =>
     hadDisaster || delivery.some((each) => each.id === id && each.state === 'following');

@@ -1,17 +1,18 @@
-import { measure } from '../../model/figure-table.ts';
+import { computeFigures } from '../../model/figure-table.ts';
 import type { RangeFigures, TimeRange } from '../../model/range.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { SAMPLE_US } from '../run/rates.ts';
-import { streamsOf, stretchOf } from './summary.ts';
-import type { Recorded } from './summary.ts';
+import { streamSummariesOf, measurementsIn } from './summary.ts';
+import type { RunWithMeasurements } from './summary.ts';
 
 /** Measures the part of a range that lies before the run's cursor. */
-export function measureRange(recorded: Recorded, range: TimeRange): RangeFigures {
+export function measureRange(recorded: RunWithMeasurements, range: TimeRange): RangeFigures {
   const { run, meter, analysis } = recorded;
   const to = Math.min(range.to, run.world.now);
   const from = Math.min(range.from, to);
-  const stretch = stretchOf(recorded, from, to);
-  const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } = measure(stretch);
+  const stretch = measurementsIn(recorded, from, to);
+  const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } =
+    computeFigures(stretch);
   const { answered, failed, waiting, latency } = stretch.writes;
   const { reads, carried } = analysis.observations;
   const perSecond = (count: number) => (to > from ? (count * US_PER_S) / (to - from) : null);
@@ -33,7 +34,7 @@ export function measureRange(recorded: Recorded, range: TimeRange): RangeFigures
     medianAtRiskMs,
     worstAtRiskMs: msOf(stretch.observed.atRisk.worstUs),
     crossZoneBytes: trafficOf(recorded, from, to),
-    streams: streamsOf(recorded, stretch, from, to).map(({ id, scope, views }) => {
+    streams: streamSummariesOf(recorded, stretch, from, to).map(({ id, scope, views }) => {
       const ages = views.map(({ worstUs }) => worstUs).sort((a, b) => a - b);
       return { id, scope, medianAgeMs: msOf(ages[(ages.length - 1) >> 1]), worstAgeMs: msOf(ages.at(-1)) };
     }),
@@ -42,9 +43,9 @@ export function measureRange(recorded: Recorded, range: TimeRange): RangeFigures
 }
 
 /** Traffic is only known at the run's samples, so bytes and writes are both counted from the range's first sample to its last. */
-function trafficOf({ run, meter }: Recorded, from: number, to: number): number | null {
+function trafficOf({ run, meter }: RunWithMeasurements, from: number, to: number): number | null {
   const [first, last] = [Math.ceil(from / SAMPLE_US) * SAMPLE_US, Math.floor(to / SAMPLE_US) * SAMPLE_US];
-  return first < last ? measure(meter.stretch(run, first, last)).crossZoneBytes : null;
+  return first < last ? computeFigures(meter.stretch(run, first, last)).crossZoneBytes : null;
 }
 
 function msOf(us: number | null | undefined): number | null {

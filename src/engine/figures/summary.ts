@@ -1,6 +1,6 @@
-import { measure } from '../../model/figure-table.ts';
-import type { Age, Stretch } from '../../model/figure-table.ts';
-import { hasPrecautions } from '../../model/recovery.ts';
+import { computeFigures } from '../../model/figure-table.ts';
+import type { LagStats, RangeMeasurements } from '../../model/figure-table.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import type { LagPeak, StreamSummary, Summary } from '../../model/summary.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -11,27 +11,27 @@ import type { Run } from '../run/run.ts';
 import { streamOutlines } from '../streaming/index.ts';
 import { greatest, samplesOf } from './age-log.ts';
 import type { Meter } from './meter.ts';
-import { troubledViews } from '../../model/streaming/troubled.ts';
+import { viewsHitByCommands } from '../../model/streaming/troubled.ts';
 
 /** Views that checkpoint separately also restart separately, so one failure may leave several records within this time. */
 const ONE_FAILURE_US = US_PER_S;
 
 /** A run at its cursor, with the measurements of the whole run, so that measuring the past needs no replay. */
-export interface Recorded {
+export interface RunWithMeasurements {
   readonly run: Run;
   readonly meter: Meter;
   readonly analysis: Analysis;
 }
 
-export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Summary {
+export function summaryOf(recorded: RunWithMeasurements, from: SimTime, until: SimTime): Summary {
   const { run, meter, analysis } = recorded;
   const to = Math.min(until, run.world.now);
-  const stretch = stretchOf(recorded, from, to);
-  const streams = streamsOf(recorded, stretch, from, to);
+  const stretch = measurementsIn(recorded, from, to);
+  const streams = streamSummariesOf(recorded, stretch, from, to);
   return {
     from,
     to,
-    figures: streams[0]?.figures ?? measure(stretch),
+    figures: streams[0]?.figures ?? computeFigures(stretch),
     lagPeak: peakOf(meter, stretch.lag, from, to),
     streams,
     alerts: analysis.alerts.fired.flatMap(({ alert, since: at }) =>
@@ -43,24 +43,24 @@ export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Su
   };
 }
 
-export function stretchOf(recorded: Recorded, from: SimTime, to: SimTime) {
+export function measurementsIn(recorded: RunWithMeasurements, from: SimTime, to: SimTime) {
   const plain = recorded.meter.stretch(recorded.run, from, to);
   return { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
 }
 
 function observedIn(
-  { run, analysis }: Recorded,
-  lag: Age,
+  { run, analysis }: RunWithMeasurements,
+  lag: LagStats,
   from: SimTime,
   to: SimTime,
-): NonNullable<Stretch['observed']> {
+): NonNullable<RangeMeasurements['observed']> {
   const { answers, carried, replicated } = analysis.observations;
   const { beganAt, load } = analysis.totals;
   // The last answer of the load phase may come at the very time at which the operation mix begins.
   const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
   const answered = answers.between(countedFrom, to);
   const recovery = run.witness?.standing(run).recovery ?? null;
-  const isPrepared = run.scenario.cluster.changefeeds.some(hasPrecautions);
+  const isPrepared = run.scenario.cluster.changefeeds.some(hasSyncpointsOrRedo);
   return {
     operations: {
       count: answered.sketch.count,
@@ -76,14 +76,14 @@ function observedIn(
   };
 }
 
-export function streamsOf(
-  { run, meter }: Recorded,
-  stretch: Stretch,
+export function streamSummariesOf(
+  { run, meter }: RunWithMeasurements,
+  stretch: RangeMeasurements,
   from: SimTime,
   to: SimTime,
 ): StreamSummary[] {
   return streamOutlines(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
-    const troubled = troubledViews(all, run.scenario.commands, to).map(({ name }) => name);
+    const troubled = viewsHitByCommands(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
       // A view's age counts only from when a query can first read it.
@@ -104,14 +104,14 @@ export function streamsOf(
       views,
       restarted: meter.restarted(id, from, to),
       restartedFirst: meter.restarted(id, from, Math.min(to, failedAt + ONE_FAILURE_US - 1)).length,
-      figures: measure({ ...stretch, views: { othersWorstUs, logBytes } }),
+      figures: computeFigures({ ...stretch, views: { othersWorstUs, logBytes } }),
     };
   });
 }
 
 function peakOf(
   meter: Meter,
-  { presentUs, medianUs, worstUs }: Age,
+  { presentUs, medianUs, worstUs }: LagStats,
   from: SimTime,
   to: SimTime,
 ): LagPeak | null {

@@ -1,4 +1,4 @@
-import type { Stretch } from '../../model/figure-table.ts';
+import type { RangeMeasurements } from '../../model/figure-table.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
@@ -45,7 +45,7 @@ export class WriteTally {
     const waiting = this.agesAt(to, run);
     const latency = quick.sketch.clone();
     for (const us of [...ended.map((wait) => wait.to - wait.from), ...waiting]) latency.add(us);
-    const writes: Stretch['writes'] = {
+    const writes: RangeMeasurements['writes'] = {
       quick: quick.sketch,
       latency,
       answered: quick.sketch.count + late.length,

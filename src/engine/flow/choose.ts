@@ -1,23 +1,23 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { partsOf } from './parts.ts';
-import type { Part } from './parts.ts';
-import type { Handled } from './recorder.ts';
-import type { Subject } from './subject.ts';
+import { messagePartsOf } from './parts.ts';
+import type { MessagePart } from './parts.ts';
+import type { FlowItem } from './recorder.ts';
+import type { FlowSubject } from './subject.ts';
 
 /**
  * Chooses the messages to draw for a command, by one rule for all kinds of action. Causal chains alone would mislead, because a store's
  * poll is caused by whichever message armed it. Matching the command's subject alone would include every heartbeat about it. So the rule
  * combines both.
  */
-export function choose(
-  items: readonly Handled[],
-  subject: Subject,
+export function chooseMessages(
+  items: readonly FlowItem[],
+  subject: FlowSubject,
   anchors: readonly TraceRecord[],
   from: SimTime,
   to: SimTime,
-): Part[] {
+): MessagePart[] {
   const choice = new Choice(items, subject, from);
   for (const { item } of anchors) {
     choice.addCauses(item, true);
@@ -31,45 +31,45 @@ export function choose(
   return withoutStrays(choice.parts);
 }
 
-const isAlien = ({ names }: Part) => names === 'other-key' || names === 'other-region';
-const isReply = ({ kind }: Part) => kind.endsWith('-response');
-const isReplyTo = (reply: Part, request: Part) =>
+const isAlien = ({ names }: MessagePart) => names === 'other-key' || names === 'other-region';
+const isReply = ({ kind }: MessagePart) => kind.endsWith('-response');
+const isReplyTo = (reply: MessagePart, request: MessagePart) =>
   reply.call !== undefined &&
   reply.call === request.call &&
   reply.from === request.to &&
   reply.to === request.from;
-const isAppend = ({ raft, isSilent }: Part) => !isSilent && (raft?.message.entries.length ?? 0) > 0;
-const isAck = ({ label }: Part) => label === 'MsgAppResp' || label === 'MsgBroadcastResp';
+const isAppend = ({ raft, isSilent }: MessagePart) => !isSilent && (raft?.message.entries.length ?? 0) > 0;
+const isAck = ({ label }: MessagePart) => label === 'MsgAppResp' || label === 'MsgBroadcastResp';
 /** The newest entry that an append carries, or that an ack confirms. */
-const entryOf = ({ raft }: Part) =>
+const entryOf = ({ raft }: MessagePart) =>
   `${raft?.group} ${raft?.message.entries.at(-1)?.index ?? raft?.message.index}`;
 
 /**
  * True if `timer` processes this message. A store's poll reads Raft messages, a capture's tick reads any message, and other timers read
  * none.
  */
-function reads(timer: string, { kind }: Part): boolean {
+function reads(timer: string, { kind }: MessagePart): boolean {
   return timer === 'poll' ? kind.startsWith('raft.') : timer.startsWith('ticdc.');
 }
 
 class Choice {
-  private readonly items = new Map<number, Handled>();
-  private readonly effects = new Map<number, Handled[]>();
-  private readonly partsBySeq = new Map<number, readonly Part[]>();
-  private readonly all: readonly Part[];
+  private readonly items = new Map<number, FlowItem>();
+  private readonly effects = new Map<number, FlowItem[]>();
+  private readonly partsBySeq = new Map<number, readonly MessagePart[]>();
+  private readonly all: readonly MessagePart[];
   /** The messages that name the subject, except periodic ones and Region heartbeats. */
-  private readonly news: readonly Part[];
-  private readonly chosen = new Set<Part>();
+  private readonly news: readonly MessagePart[];
+  private readonly chosen = new Set<MessagePart>();
   private readonly visited = new Set<number>();
 
   constructor(
-    items: readonly Handled[],
-    subject: Subject,
+    items: readonly FlowItem[],
+    subject: FlowSubject,
     private readonly from: SimTime,
   ) {
     for (const item of items) {
       this.items.set(item.seq, item);
-      this.partsBySeq.set(item.seq, partsOf(item, subject));
+      this.partsBySeq.set(item.seq, messagePartsOf(item, subject));
       const siblings = this.effects.get(item.cause);
       if (siblings === undefined) this.effects.set(item.cause, [item]);
       else siblings.push(item);
@@ -81,7 +81,7 @@ class Choice {
   }
 
   /** The chosen messages, in the order in which they were sent. */
-  get parts(): Part[] {
+  get parts(): MessagePart[] {
     return this.all
       .filter((part) => this.chosen.has(part) && part.at >= this.from && !part.isSilent)
       .sort((a, b) => a.at - b.at || a.item.seq - b.item.seq);
@@ -180,7 +180,7 @@ class Choice {
   /** For each chosen vote request, chooses the answers that decided it: the grants up to a majority, or else all answers. */
   addVotes(): void {
     for (const { raft, from, at } of this.parts.filter(({ label }) => label.endsWith('Vote'))) {
-      const isOfRound = (part: Part, type: string) =>
+      const isOfRound = (part: MessagePart, type: string) =>
         part.raft?.group === raft?.group && part.raft?.message.type === type && part.at >= at;
       const type = raft?.message.type ?? '';
       const requests = this.all.filter((part) => isOfRound(part, type) && part.from === from);
@@ -198,7 +198,7 @@ class Choice {
   }
 
   /** Chooses the messages that one item on a chain of causes contributes. Returns true if the chain continues. */
-  private visit(item: Handled, isOwn: boolean): boolean {
+  private visit(item: FlowItem, isOwn: boolean): boolean {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
@@ -213,7 +213,7 @@ class Choice {
       return cause?.timer !== timer && timer !== 'user.next' && !armedBy.some(({ isRoutine }) => isRoutine);
     }
     if (item.sent === null) return true;
-    const isWanted = (part: Part) =>
+    const isWanted = (part: MessagePart) =>
       isOwn ? part.names !== 'other-region' || part.raft === null : !isAlien(part);
     const wanted = this.partsIn(item).filter(isWanted);
     const [first] = wanted;
@@ -227,20 +227,20 @@ class Choice {
   }
 
   /** Chooses a message, and the other messages of the same broadcast. */
-  private take(part: Part): void {
+  private take(part: MessagePart): void {
     this.chosen.add(part);
     for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
       if (sibling.label === part.label && sibling.to !== part.to && !isAlien(sibling))
         this.chosen.add(sibling);
   }
 
-  private partsIn({ seq }: Handled): readonly Part[] {
+  private partsIn({ seq }: FlowItem): readonly MessagePart[] {
     return this.partsBySeq.get(seq) ?? [];
   }
 }
 
 /** Removes replies whose request is not drawn, and all acks but the first for each append. */
-function withoutStrays(parts: readonly Part[]): Part[] {
+function withoutStrays(parts: readonly MessagePart[]): MessagePart[] {
   const unacked = new Set<string>();
   return parts.filter((part) => {
     if (isAppend(part)) unacked.add(`${part.to} ${part.from}`);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
-import { raftOf } from '../journal/testing.ts';
+import { raftMessageOf } from '../journal/testing.ts';
 import { contentOf, raftContentOf } from './content.ts';
 
 const content = (kind: string, fields: object = {}) => contentOf({ kind, bytes: 0, ...fields }, ['own']);
@@ -86,13 +86,13 @@ describe('a Raft message', () => {
       'MsgBroadcast write',
     ],
   ])('is told by its answer or its entries: %s %j', (type, fields, gist) => {
-    const { what, of, name } = raftContentOf(raftOf(type, fields), []);
+    const { what, of, name } = raftContentOf(raftMessageOf(type, fields), []);
     expect([name, [what, ...of].join(' ')]).toEqual([type, gist]);
   });
 
   test('has the index and the timestamp of its last entry', () => {
     const entries = [entry(11, { ts: composeTs(1, 0) }), entry(12, { ts: composeTs(2, 0) })];
-    const message = raftOf('MsgApp', { index: 10, commit: 9, entries });
+    const message = raftMessageOf('MsgApp', { index: 10, commit: 9, entries });
     const { facts } = content('raft.batch', { items: [{ region: 2, message }] });
     expect(Object.fromEntries(facts)).toEqual({
       region: '2',
@@ -104,7 +104,7 @@ describe('a Raft message', () => {
   });
 
   test('of etcd has no Region, and an index of 0 is no fact', () => {
-    expect(content('etcd.raft', { message: raftOf('MsgVote') })).toMatchObject({
+    expect(content('etcd.raft', { message: raftMessageOf('MsgVote') })).toMatchObject({
       name: 'MsgVote',
       facts: [['term', '1']],
     });

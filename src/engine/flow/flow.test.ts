@@ -3,8 +3,8 @@ import { must } from '../../base/assert.ts';
 import type { FlowSpec } from '../../model/flow.ts';
 import { recordOf, stub } from '../journal/testing.ts';
 import { flowOf, recordedUntil } from './flow.ts';
-import type { Handled, Recording } from './recorder.ts';
-import { sent, timer } from './testing.ts';
+import type { FlowItem, Recording } from './recorder.ts';
+import { sentItem, timerItem } from './testing.ts';
 
 const ACTION = { do: 'pause', process: 'store-3' } as const;
 const PROCESSES = (
@@ -22,7 +22,11 @@ const PROCESSES = (
  * Returns the flow of a command at 10 µs. Its only step happens while the last of `items` is handled, and similar records are traced in the
  * items `like`.
  */
-function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], later: readonly Handled[] = []) {
+function flowUpTo(
+  items: readonly FlowItem[],
+  like: readonly FlowItem[] = [],
+  later: readonly FlowItem[] = [],
+) {
   const last = must(items.at(-1), 'step');
   const records = [...like, last].map(({ at, seq, cause, process }) =>
     recordOf(at, { kind: 'capture.registered' }, { by: process, item: seq, cause }),
@@ -35,7 +39,7 @@ function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], late
 
 /** Builds messages numbered from 1, each of which causes the next. */
 const chain = (...messages: (readonly [way: string, kind: string])[]) =>
-  messages.map(([way, kind], i) => sent(i + 1, i, way, kind));
+  messages.map(([way, kind], i) => sentItem(i + 1, i, way, kind));
 
 test('a recording must reach 20 ms beyond the last step, or beyond the command', () => {
   const until = (steps: FlowSpec['steps']) => recordedUntil({ action: ACTION, from: 10, steps });
@@ -70,28 +74,28 @@ test('messages within a lane, of an unknown process or of a streaming cluster ar
 
 test('it counts the messages from the command to the end of its own recording', () => {
   const items = [
-    sent(0, -1, 'store-1>store-2', 'before'),
-    timer(1, 0, 'store-1', 'tick'),
-    sent(2, 1, 'store-1>store-2', 'own'),
+    sentItem(0, -1, 'store-1>store-2', 'before'),
+    timerItem(1, 0, 'store-1', 'tick'),
+    sentItem(2, 1, 'store-1>store-2', 'own'),
   ];
-  const later = [2_002, 2_003].map((seq) => sent(seq, -1, 'store-1>store-2', 'later'));
+  const later = [2_002, 2_003].map((seq) => sentItem(seq, -1, 'store-1>store-2', 'later'));
   expect(flowUpTo(items, [], later).sent).toBe(2);
 });
 
 test('an arrow names the timer that fired within 5 ms before it, and looks through a poll', () => {
   const timerAt = (seq: number) =>
     flowUpTo([
-      timer(1, 0, 'store-1', 'election'),
-      timer(2, 1, 'store-1', 'poll'),
-      sent(seq, 2, 'store-1>store-2', 'vote'),
+      timerItem(1, 0, 'store-1', 'election'),
+      timerItem(2, 1, 'store-1', 'poll'),
+      sentItem(seq, 2, 'store-1>store-2', 'vote'),
     ]).arrows[0]?.timer;
   expect([timerAt(500), timerAt(501)]).toEqual(['election', '']);
 });
 
 test('a message that is sent more than three times is drawn once, with its count', () => {
   const counts = (times: number) => {
-    const like = Array.from({ length: times - 1 }, (_, i) => sent(i + 1, 0, 'store-1>store-2', 'again'));
-    return flowUpTo([sent(9, 0, 'store-1>store-2', 'again')], like).arrows.map(({ seq, count }) => [
+    const like = Array.from({ length: times - 1 }, (_, i) => sentItem(i + 1, 0, 'store-1>store-2', 'again'));
+    return flowUpTo([sentItem(9, 0, 'store-1>store-2', 'again')], like).arrows.map(({ seq, count }) => [
       seq,
       count,
     ]);
@@ -108,8 +112,10 @@ test('a message that is sent more than three times is drawn once, with its count
 
 test('above 32 arrows it follows only each step’s own record', () => {
   const arrows = (count: number) => {
-    const like = Array.from({ length: count - 1 }, (_, i) => sent(i + 1, 0, 'store-1>store-2', `kind-${i}`));
-    return flowUpTo([sent(99, 0, 'store-1>store-2', 'own')], like).arrows.length;
+    const like = Array.from({ length: count - 1 }, (_, i) =>
+      sentItem(i + 1, 0, 'store-1>store-2', `kind-${i}`),
+    );
+    return flowUpTo([sentItem(99, 0, 'store-1>store-2', 'own')], like).arrows.length;
   };
   expect([arrows(32), arrows(33)]).toEqual([32, 1]);
 });

@@ -2,11 +2,11 @@ import type { Flow, FlowArrow, FlowEvent, FlowSpec } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { choose } from './choose.ts';
+import { chooseMessages } from './choose.ts';
 import { laneIdOf, rankOf, rolesOf } from './lanes.ts';
-import type { Part } from './parts.ts';
+import type { MessagePart } from './parts.ts';
 import type { Recording } from './recorder.ts';
-import { recordsLike, recordsOfSteps, subjectOf } from './subject.ts';
+import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
 /** How long the recording continues after the last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;
@@ -30,7 +30,7 @@ export function flowOf(spec: FlowSpec, whole: Recording): Flow {
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
   const own = recordsOfSteps(spec, recording.records);
-  const flow = flowAlong(spec, recording, own, recordsLike(spec, own, recording.records));
+  const flow = flowAlong(spec, recording, own, similarRecords(spec, own, recording.records));
   return flow.arrows.length > ARROWS_MAX ? flowAlong(spec, recording, own, []) : flow;
 }
 
@@ -51,9 +51,9 @@ function flowAlong(
   const eventOf = eventsIn(recording);
 
   const anchors = [...own.filter((record) => record !== null), ...like];
-  const parts = choose(items, subject, anchors, from, to).filter((part) => {
+  const parts = chooseMessages(items, subject, anchors, from, to).filter((part) => {
     const ends = [laneIds.get(part.from), laneIds.get(part.to)];
-    // Messages of streaming clusters name no Region, span or key, so `choose` cannot tell which belong to the flow.
+    // Messages of streaming clusters name no Region, span or key, so `chooseMessages` cannot tell which belong to the flow.
     return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
   });
   const arrows = folded(parts, spec, laneIds).map(([part, count]): FlowArrow => {
@@ -96,11 +96,11 @@ function flowAlong(
 
 /** Collapses repeated messages. Returns each message that is drawn, with the number of messages that it represents. */
 function folded(
-  parts: readonly Part[],
+  parts: readonly MessagePart[],
   { steps }: FlowSpec,
   laneIds: ReadonlyMap<ProcessId, string>,
-): (readonly [Part, number])[] {
-  const keyOf = ({ at, from, to, label }: Part) =>
+): (readonly [MessagePart, number])[] {
+  const keyOf = ({ at, from, to, label }: MessagePart) =>
     [steps.findLastIndex((step) => step.at <= at), laneIds.get(from), laneIds.get(to), label].join();
   // One batch may carry the same kind of message for several Regions; count it once.
   const distinct = parts.filter(

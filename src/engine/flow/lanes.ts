@@ -7,7 +7,7 @@ import { serverKind } from '../../model/servers.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { SpanState, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Recording } from './recorder.ts';
-import type { Subject } from './subject.ts';
+import type { FlowSubject } from './subject.ts';
 
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
 
@@ -17,7 +17,7 @@ type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
  */
 export function laneIdOf(
   { id, kind, cluster }: Process,
-  { isPd }: Subject,
+  { isPd }: FlowSubject,
   target: Process | undefined,
 ): string {
   if (cluster === 'recovery' && (kind === 'store' || kind === 'pd'))
@@ -34,7 +34,7 @@ export function rankOf({ kind, cluster }: Process): number {
 export function rolesOf(
   process: ProcessId,
   { before, records }: Recording,
-  subject: Pick<Subject, 'regions' | 'spans'>,
+  subject: Pick<FlowSubject, 'regions' | 'spans'>,
   [from, to]: readonly [SimTime, SimTime],
   eventOf: (record: TraceRecord) => FlowEvent,
 ): FlowLane['roles'] {

@@ -4,7 +4,7 @@ import type { RegionId } from '../../model/ids.ts';
  * The Regions, spans and keys that a message, trace event or action mentions. All three use the same field names, so one function reads
  * them.
  */
-export interface Names {
+export interface NamedEntities {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly keys: readonly string[];
@@ -24,7 +24,7 @@ const PATHS = {
   keys: ['key', 'pairs.key', 'rows.key'],
 };
 
-export function namesIn(thing: object): Names {
+export function namesIn(thing: object): NamedEntities {
   const read = (paths: readonly string[]) => paths.flatMap((path) => valuesAt(thing, ...path.split('.')));
   // The rows of an initial scan concern the subscription, so their keys are ignored.
   const isScan = valuesAt(thing, 'initialized').includes(true);

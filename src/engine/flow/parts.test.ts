@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { raftOf } from '../journal/testing.ts';
-import { partsOf } from './parts.ts';
-import type { Subject } from './subject.ts';
-import { sent, timer } from './testing.ts';
+import { raftMessageOf } from '../journal/testing.ts';
+import { messagePartsOf } from './parts.ts';
+import type { FlowSubject } from './subject.ts';
+import { sentItem, timerItem } from './testing.ts';
 
-const REGION: Subject = { regions: [2], spans: ['own'], key: null, isPd: false };
-const KEY: Subject = { ...REGION, key: 'k' };
+const REGION: FlowSubject = { regions: [2], spans: ['own'], key: null, isPd: false };
+const KEY: FlowSubject = { ...REGION, key: 'k' };
 
-const append = (data: object | null) => raftOf('MsgApp', { entries: [{ index: 1, conf: null, data }] });
+const append = (data: object | null) =>
+  raftMessageOf('MsgApp', { entries: [{ index: 1, conf: null, data }] });
 const partOf = (kind: string, fields: object, subject = REGION) =>
-  must(partsOf(sent(1, 0, 'a>b', kind, fields), subject)[0], 'part');
+  must(messagePartsOf(sentItem(1, 0, 'a>b', kind, fields), subject)[0], 'part');
 
 test('a timer has no part, a message one, and a Raft batch one for each of its messages', () => {
-  const items = [2, 4].map((region) => ({ region, message: raftOf('MsgVote') }));
-  expect(partsOf(timer(1, 0, 'a', 'tick'), REGION)).toEqual([]);
+  const items = [2, 4].map((region) => ({ region, message: raftMessageOf('MsgVote') }));
+  expect(messagePartsOf(timerItem(1, 0, 'a', 'tick'), REGION)).toEqual([]);
   expect(partOf('pd.tso', { id: 7 })).toMatchObject({
     from: 'a',
     to: 'b',
@@ -23,13 +24,13 @@ test('a timer has no part, a message one, and a Raft batch one for each of its m
     call: 7,
     raft: null,
   });
-  expect(partsOf(sent(1, 0, 'a>b', 'raft.batch', { items }), REGION)).toMatchObject([
+  expect(messagePartsOf(sentItem(1, 0, 'a>b', 'raft.batch', { items }), REGION)).toMatchObject([
     { raft: { group: 2 }, names: 'subject' },
     { raft: { group: 4 }, names: 'other-region' },
   ]);
 });
 
-test.each<[object, Subject, string]>([
+test.each<[object, FlowSubject, string]>([
   [{ regions: [4, 2] }, REGION, 'subject'],
   [{ tables: [{ span: 'other' }, { span: 'own' }] }, REGION, 'subject'],
   [{ region: 4, key: 'k' }, KEY, 'subject'],
@@ -53,12 +54,14 @@ test('the workload’s messages are about other keys, unless the flow is about a
     'subject',
     'other-key',
   ]);
-  expect(partsOf(sent(1, 0, 'a>b', 'kv.get', { region: 2 }, 'client'), REGION)[0]?.names).toBe('other-key');
+  expect(messagePartsOf(sentItem(1, 0, 'a>b', 'kv.get', { region: 2 }, 'client'), REGION)[0]?.names).toBe(
+    'other-key',
+  );
 });
 
 test('etcd’s votes are the subject only where PD elects', () => {
   const namesOf = (type: 'MsgVote' | 'MsgApp', isPd: boolean) =>
-    partOf('etcd.raft', { message: raftOf(type) }, { ...REGION, isPd }).names;
+    partOf('etcd.raft', { message: raftMessageOf(type) }, { ...REGION, isPd }).names;
   expect([namesOf('MsgVote', true), namesOf('MsgApp', true), namesOf('MsgVote', false)]).toEqual([
     'subject',
     'nothing',
@@ -69,7 +72,7 @@ test('etcd’s votes are the subject only where PD elects', () => {
 test('Raft’s heartbeats are silent, and other messages that the clock sends are routine', () => {
   const raft = (message: object) => partOf('raft.batch', { items: [{ region: 2, message }] });
   const parts = [
-    raft(raftOf('MsgHeartbeat')),
+    raft(raftMessageOf('MsgHeartbeat')),
     partOf('cdc.resolved', {}),
     raft(append(null)),
     partOf('commit', {}),
@@ -83,8 +86,8 @@ test('Raft’s heartbeats are silent, and other messages that the clock sends ar
 });
 
 test('a message ends when it is handled, unless it still waits', () => {
-  const item = { ...sent(1, 0, 'a>b', 'pd.tso'), at: 99 };
+  const item = { ...sentItem(1, 0, 'a>b', 'pd.tso'), at: 99 };
   const dueAt = (fate: 'arrives' | 'waits') =>
-    partsOf({ ...item, sent: { ...must(item.sent, 'message'), fate } }, REGION)[0]?.dueAt;
+    messagePartsOf({ ...item, sent: { ...must(item.sent, 'message'), fate } }, REGION)[0]?.dueAt;
   expect([dueAt('arrives'), dueAt('waits')]).toEqual([99, 15]);
 });

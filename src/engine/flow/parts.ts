@@ -4,9 +4,9 @@ import type { EtcdRaft } from '../../systems/etcd/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
 import { contentOf, raftContentOf } from './content.ts';
 import { namesIn, valuesAt } from './names.ts';
-import type { Names } from './names.ts';
-import type { Handled } from './recorder.ts';
-import type { Subject } from './subject.ts';
+import type { NamedEntities } from './names.ts';
+import type { FlowItem } from './recorder.ts';
+import type { FlowSubject } from './subject.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
@@ -16,8 +16,8 @@ const ROUTINE =
 const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 
 /** A message, or one message of a Raft batch, with the properties that decide whether a flow draws it. */
-export interface Part extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
-  readonly item: Handled;
+export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
+  readonly item: FlowItem;
   readonly kind: string;
   readonly content: MessageContent;
   /** Messages with the same label are drawn with the same text. */
@@ -31,12 +31,16 @@ export interface Part extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | '
   readonly isRoutine: boolean;
 }
 
-export function partsOf(item: Handled, subject: Subject): Part[] {
+export function messagePartsOf(item: FlowItem, subject: FlowSubject): MessagePart[] {
   if (item.sent === null) return [];
   const { delivery, family, fate } = item.sent;
   const { from, to, sentAt: at, message } = delivery;
   const { kind } = message;
-  const partOf = (content: MessageContent, named: Part['names'], raft: Part['raft']): Part => {
+  const partOf = (
+    content: MessageContent,
+    named: MessagePart['names'],
+    raft: MessagePart['raft'],
+  ): MessagePart => {
     const label = [content.what, ...content.of].join(' ');
     const isSilent = raft !== null && SILENT.test(label);
     const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
@@ -64,7 +68,7 @@ export function partsOf(item: Handled, subject: Subject): Part[] {
   });
 }
 
-function relation({ regions, spans, keys }: Names, subject: Subject): Part['names'] {
+function relation({ regions, spans, keys }: NamedEntities, subject: FlowSubject): MessagePart['names'] {
   const isOfRegion = regions.some((id) => subject.regions.includes(id));
   if (subject.key !== null && keys.includes(subject.key)) return 'subject';
   if (keys.length === 0 && (isOfRegion || spans.some((id) => subject.spans.includes(id)))) return 'subject';

@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Delivery } from '../../sim/item.ts';
 import { isLoss } from '../../sim/prospects.ts';
-import type { Prospect } from '../../sim/prospects.ts';
+import type { DeliveryForecast } from '../../sim/prospects.ts';
 import { frameOf } from '../frames/frame.ts';
 import { handleNext } from '../frames/spacetime.ts';
 import type { Run } from '../run/run.ts';
@@ -15,7 +15,7 @@ import { familyOf } from '../servers/flights.ts';
 const ITEMS_MAX = 100_000;
 
 /** A queue item that was handled at the time `at`, or a message that is still in flight. */
-export interface Handled {
+export interface FlowItem {
   readonly seq: number;
   readonly cause: number;
   readonly at: SimTime;
@@ -34,14 +34,14 @@ export interface Recording {
   readonly before: Frame;
   /** All processes, including those started after the command. */
   readonly processes: Frame['processes'];
-  readonly items: readonly Handled[];
+  readonly items: readonly FlowItem[];
   readonly records: readonly TraceRecord[];
 }
 
 /** Replays a copy of the run from just before a command, and keeps every item with its payload. */
 export class Recorder {
   private readonly before: Frame;
-  private readonly items: Handled[] = [];
+  private readonly items: FlowItem[] = [];
   private readonly records: TraceRecord[] = [];
   private hasEnded = false;
 
@@ -81,7 +81,7 @@ export class Recorder {
     return { before: this.before, processes, items: [...this.items, ...onTheirWay], records: this.records };
   }
 
-  private messageOf(delivery: Delivery, prospect: Prospect, at: SimTime): Handled {
+  private messageOf(delivery: Delivery, prospect: DeliveryForecast, at: SimTime): FlowItem {
     const { seq, cause, to: process } = delivery;
     const kept = prospect === 'waits' ? 'waits' : 'arrives';
     const family = familyOf(delivery, this.run.world);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FlowSpec } from '../../model/flow.ts';
 import { recordOf } from '../journal/testing.ts';
-import { recordsLike, recordsOfSteps, subjectOf } from './subject.ts';
+import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
 const PUT = { do: 'put', key: 'k', value: 'v' } as const;
 const SPLIT = { do: 'splitRegion', region: 2, key: 'k' } as const;
@@ -35,9 +35,11 @@ test('the records like a step’s own have its kind and role, lie after the step
     change(60),
   ];
   const like = (action: FlowSpec['action']) =>
-    recordsLike({ action, from: 0, steps: [{ at: 10 }, { at: 50, record: 50 }] }, [first, own], records).map(
-      ({ at }) => at,
-    );
+    similarRecords(
+      { action, from: 0, steps: [{ at: 10 }, { at: 50, record: 50 }] },
+      [first, own],
+      records,
+    ).map(({ at }) => at);
   expect([like(SPLIT), like(KILL)]).toEqual([
     [20, 50],
     [20, 40, 50],

@@ -4,7 +4,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { namesIn, valuesAt } from './names.ts';
 
 /** What a message flow is about: the Regions, spans and key that the command and its steps' records name. */
-export interface Subject {
+export interface FlowSubject {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly key: string | null;
@@ -31,7 +31,7 @@ export function recordsOfSteps(
 }
 
 /** A step such as "captures follow it" is the last of several similar records. Returns those records, since the previous step. */
-export function recordsLike(
+export function similarRecords(
   { action, from, steps }: FlowSpec,
   own: readonly (TraceRecord | null)[],
   records: readonly TraceRecord[],
@@ -58,7 +58,7 @@ export function subjectOf(
   action: FlowSpec['action'],
   own: readonly (TraceRecord | null)[],
   like: readonly TraceRecord[],
-): Subject {
+): FlowSubject {
   const events = [...own, ...like].flatMap((record) => record?.event ?? []);
   // An event with a list of Regions, such as a resolved ts, is about none of them in particular.
   const names = [action, ...events.filter((event) => !('regions' in event))].map(namesIn);

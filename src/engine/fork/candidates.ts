@@ -1,6 +1,6 @@
 import type { RuleSet } from '../../model/config.ts';
-import { GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
-import type { Work } from './work.ts';
+import { GUARDED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
+import type { SlicedWork } from './work.ts';
 
 /**
  * Returns the rules that are off, likeliest cause of a violation of `check` first. Any rule changes the timing, and may avoid a race
@@ -9,7 +9,7 @@ import type { Work } from './work.ts';
 export function candidateRules(rules: RuleSet, check: string): string[] {
   const rank = ({ id, guards }: (typeof GUARDED_RULES)[number]) =>
     (guards.includes(check) ? 0 : 2) + (rules.off.includes(id) ? 0 : 1);
-  return GUARDED_RULES.filter(({ id }) => !holds(rules, id))
+  return GUARDED_RULES.filter(({ id }) => !ruleHolds(rules, id))
     .sort((a, b) => rank(a) - rank(b))
     .map(({ id }) => id);
 }
@@ -20,8 +20,8 @@ export function candidateRules(rules: RuleSet, check: string): string[] {
  */
 export function* neededTogether(
   rules: readonly string[],
-  prevents: (rules: readonly string[]) => Work<boolean>,
-): Work<readonly string[]> {
+  prevents: (rules: readonly string[]) => SlicedWork<boolean>,
+): SlicedWork<readonly string[]> {
   if (rules.length < 2 || !(yield* prevents(rules))) return [];
   let needed = rules;
   for (const id of rules.toReversed()) {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { messageOf, ms } from '../../model/fork-testing.ts';
 import { cardsOf } from './cards.ts';
-import type { Handled } from './recording.ts';
+import type { HandledItem } from './recording.ts';
 import { deliveryOf, searchOf, timesOf, workOf } from './testing.ts';
 
 /** Draws the records that are marked with `*`, and the rule's step. */
-function drawn(trace: string, items: Readonly<Record<number, Handled>> = {}) {
+function drawn(trace: string, items: Readonly<Record<number, HandledItem>> = {}) {
   const search = searchOf(trace, '', items);
   const chosen = search.cards.flatMap(({ isStep, events }) => (isStep ? [] : events));
   return cardsOf(search, {

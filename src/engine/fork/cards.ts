@@ -1,18 +1,18 @@
-import type { Arrow, Card, Fork } from '../../model/fork.ts';
+import type { CardArrow, EventCard, Fork } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { FAULTS, type Chosen } from './choose.ts';
+import { FAULT_EVENT_KINDS, type ChosenEvents } from './choose.ts';
 import { messagesFrom, messagesTo } from './messages.ts';
 import { processesOf } from './relevance.ts';
-import type { Found } from './search.ts';
-import { ofKind, type Shown } from './lookups.ts';
+import type { StepSearchResult } from './search.ts';
+import { ofKind, type CardRecord } from './lookups.ts';
 
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
 /** Builds the cards of an explanation from the chosen events, and the arrows for the messages between the cards. */
 export function cardsOf(
-  { broken: { records, items }, step }: Found,
-  { history, instead }: Chosen,
+  { broken: { records, items }, step }: StepSearchResult,
+  { history, instead }: ChosenEvents,
 ): Pick<Fork, 'cards' | 'arrows' | 'instead'> {
   const actor = step?.by ?? '';
   const placed = history
@@ -25,8 +25,8 @@ export function cardsOf(
   }
 
   const sources = placed.map(({ item }) => item);
-  const arrows: Arrow[] = [];
-  const cards = placed.map(({ item, card }, to): Card => {
+  const arrows: CardArrow[] = [];
+  const cards = placed.map(({ item, card }, to): EventCard => {
     const { source: from, messages } = messagesTo(items, item, sources);
     if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
     return { ...card, messages };
@@ -46,13 +46,13 @@ export function cardsOf(
   return { cards, arrows, instead: instead.map((record) => cardOf(record, [], actor)) };
 }
 
-function watermarkOf(card: Card | undefined): number | null {
+function watermarkOf(card: EventCard | undefined): number | null {
   const event = card?.events[0];
   if (event?.kind === 'changefeed.checkpoint') return event.checkpoint;
   return event?.kind === 'cdc.resolved' || event?.kind === 'puller.resolved' ? event.ts : null;
 }
 
-function cardOf(record: Shown, records: readonly TraceRecord[], actor: string): Card {
+function cardOf(record: CardRecord, records: readonly TraceRecord[], actor: string): EventCard {
   const { at, event } = record;
   const ends = processesOf(record);
   const card = { ...PLAIN, at, process: ends.includes(actor) ? actor : (ends[0] ?? ''), events: [event] };
@@ -63,8 +63,8 @@ function cardOf(record: Shown, records: readonly TraceRecord[], actor: string): 
     );
     return { ...card, appliedAt: applied?.at ?? null };
   }
-  if (!FAULTS.includes(event.kind)) return card;
-  const healOf = ({ n, event: fault }: Shown) =>
+  if (!FAULT_EVENT_KINDS.includes(event.kind)) return card;
+  const healOf = ({ n, event: fault }: CardRecord) =>
     records.find(
       (each) =>
         each.n > n && each.event.kind === 'fault.healed' && 'id' in fault && each.event.id === fault.id,

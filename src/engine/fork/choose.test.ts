@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { traceOf, violationOf } from '../../model/fork-testing.ts';
-import { choose, pastOf } from './choose.ts';
-import type { Concerns } from './concerns.ts';
+import { chooseEvents, recordsBefore } from './choose.ts';
+import type { RuleEventKinds } from './concerns.ts';
 import { searchOf, timesOf } from './testing.ts';
 
 /** Its evidence is the last two writes of key `a`, and the last read. */
@@ -10,8 +10,13 @@ const END = `
   90 client-1 client.acked request=7 op=get key=a value=old
   100 - check.violated check=linearizability`;
 
-function chosen(trace: string, concerns: Concerns = {}, { areFaultsNeeded = true, saved = '' } = {}) {
-  const { history, instead } = choose(searchOf(trace + END, saved), STALE_READ, concerns, areFaultsNeeded);
+function chosen(trace: string, concerns: RuleEventKinds = {}, { areFaultsNeeded = true, saved = '' } = {}) {
+  const { history, instead } = chooseEvents(
+    searchOf(trace + END, saved),
+    STALE_READ,
+    concerns,
+    areFaultsNeeded,
+  );
   return { history: timesOf(history), instead: timesOf(instead) };
 }
 
@@ -21,14 +26,14 @@ test('the past of a violation ends at its own record', () => {
     100 - check.violated check=causality
     100 - check.violated check=linearizability
     100 - check.violated check=linearizability`);
-  expect(pastOf(records, STALE_READ)).toEqual(records.slice(0, 2));
+  expect(recordsBefore(records, STALE_READ)).toEqual(records.slice(0, 2));
 });
 
 test('a violation without witnesses of its own is shown by the write that it names', () => {
   const search = searchOf(`
     10 store-1 raw.proposed key=a ts=40
     20 - check.violated check=target-contents`);
-  const { history } = choose(search, violationOf(20, 'target-contents.differs', 'a', 40), {}, true);
+  const { history } = chooseEvents(search, violationOf(20, 'target-contents.differs', 'a', 40), {}, true);
   expect(timesOf(history)).toEqual([10]);
 });
 

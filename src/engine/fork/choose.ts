@@ -1,57 +1,57 @@
-import type { CardKind, Harm } from '../../model/fork.ts';
+import type { CardKind, TimedViolation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Concerns } from './concerns.ts';
-import { elsewhereThan, isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
-import type { Found } from './search.ts';
-import { namedWrite, ofKind, type Shown } from './lookups.ts';
-import { witnessesOf } from './witnesses.ts';
+import type { RuleEventKinds } from './concerns.ts';
+import { unrelatedTo, isTurningPoint, RULE_STEP_BONUS, relevanceTo } from './relevance.ts';
+import type { StepSearchResult } from './search.ts';
+import { namedWrite, ofKind, type CardRecord } from './lookups.ts';
+import { evidenceLookupsOf } from './witnesses.ts';
 
 /** The maximum number of cards in an explanation, including the card of the rule's step. */
 const CARDS_MAX = 6;
 
-export const FAULTS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
+export const FAULT_EVENT_KINDS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
 
-export interface Chosen {
+export interface ChosenEvents {
   /** The chosen events of the run without the rule, in trace order. Events of the rule's step share one card. */
-  readonly history: readonly Shown[];
-  readonly instead: readonly Shown[];
+  readonly history: readonly CardRecord[];
+  readonly instead: readonly CardRecord[];
 }
 
 /**
  * Chooses the events that explain a violation: first those that the violation names, then those that concern the rule, then the faults that
  * it needs.
  */
-export function choose(
-  { broken, step, saved }: Found,
-  origin: Harm,
-  concerns: Concerns,
+export function chooseEvents(
+  { broken, step, saved }: StepSearchResult,
+  origin: TimedViolation,
+  concerns: RuleEventKinds,
   areFaultsNeeded: boolean,
-): Chosen {
-  const past = pastOf(broken.records, origin);
-  const witnesses = witnessesOf(origin.says);
+): ChosenEvents {
+  const past = recordsBefore(broken.records, origin);
+  const witnesses = evidenceLookupsOf(origin.says);
   const evidence = (witnesses.length > 0 ? witnesses : [namedWrite(origin.says)]).flatMap((witness) =>
     witness(past),
   );
   const relevance = relevanceTo(evidence, step?.by ?? '');
-  const isElsewhere = elsewhereThan(evidence, past);
+  const isElsewhere = unrelatedTo(evidence, past);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;
   const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
   const before = past.filter((record) => !isAfter(record)).reverse();
   const after = past.filter(isAfter);
 
-  const chosen = new Set<Shown>();
-  const add = (record: Shown | undefined) => {
+  const chosen = new Set<CardRecord>();
+  const add = (record: CardRecord | undefined) => {
     const cards = [...chosen].filter((each) => !isOfStep(each)).length + Number(step !== null);
     if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
   };
   /** Returns the most relevant record of these kinds. `records` is ordered nearest first, so the nearest wins a tie. */
   const best = (records: readonly TraceRecord[], kinds: readonly CardKind[]) => {
-    const score = (record: Shown) => relevance(record) + (isOfStep(record) ? OF_STEP : 0);
+    const score = (record: CardRecord) => relevance(record) + (isOfStep(record) ? RULE_STEP_BONUS : 0);
     return records
-      .filter((record): record is Shown => (kinds as readonly string[]).includes(record.event.kind))
+      .filter((record): record is CardRecord => (kinds as readonly string[]).includes(record.event.kind))
       .filter((record) => !chosen.has(record) && isTurningPoint(record))
       .filter((record) => isOfStep(record) || !isElsewhere(record))
-      .reduce<Shown | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
+      .reduce<CardRecord | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
   };
 
   evidence.forEach(add);
@@ -64,7 +64,7 @@ export function choose(
     past.flatMap(({ item, event }) => (event.kind === 'command.applied' ? item : [])),
   );
   const needed = past.filter(({ item }) => areFaultsNeeded && commanded.has(item)).reverse();
-  for (let i = 0; i < CARDS_MAX; i++) add(best(needed.filter(isNew), FAULTS));
+  for (let i = 0; i < CARDS_MAX; i++) add(best(needed.filter(isNew), FAULT_EVENT_KINDS));
 
   const rest = saved.records.filter(({ n }) => n >= (step?.n ?? Infinity));
   const own = rest.filter(({ by }) => by === step?.by);
@@ -72,13 +72,16 @@ export function choose(
     concerns.instead && (best(own, [concerns.instead]) ?? best(rest, [concerns.instead])),
     sameRead(evidence, rest),
   ];
-  const inOrder = (records: Iterable<Shown | undefined>) =>
+  const inOrder = (records: Iterable<CardRecord | undefined>) =>
     [...records].filter((record) => record !== undefined).sort((a, b) => a.n - b.n);
   return { history: inOrder(chosen), instead: inOrder(instead) };
 }
 
 /** Returns the trace records that precede a violation. */
-export function pastOf(records: readonly TraceRecord[], { at, check }: Harm): readonly TraceRecord[] {
+export function recordsBefore(
+  records: readonly TraceRecord[],
+  { at, check }: TimedViolation,
+): readonly TraceRecord[] {
   const end = records.findIndex(
     ({ at: when, event }) => when === at && event.kind === 'check.violated' && event.check === check,
   );
@@ -86,7 +89,7 @@ export function pastOf(records: readonly TraceRecord[], { at, check }: Harm): re
 }
 
 /** Returns the answer to the wrong read in the run with the rule, if that answer has a different value. */
-function sameRead(evidence: readonly Shown[], records: readonly TraceRecord[]): Shown | undefined {
+function sameRead(evidence: readonly CardRecord[], records: readonly TraceRecord[]): CardRecord | undefined {
   const read = ofKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
   return ofKind(records, 'client.acked').find(
     ({ event }) =>

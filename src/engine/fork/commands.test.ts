@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ms, traceOf } from '../../model/fork-testing.ts';
 import { parseTimed } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { commandsOffCards, schemaCommandsOf, withoutNeedless } from './commands.ts';
+import { commandsNotOnCards, schemaCommandsOf, withoutUnneededFaults } from './commands.ts';
 import { timesOf } from './testing.ts';
 
 /** Commands as for `--do`, at 10 ms, 20 ms and so on. */
@@ -26,7 +26,7 @@ test('the crashes and restarts of commands that are not needed leave the trace, 
     30#7 - process.started process=store-3
     30#8 - process.resumed process=store-1`);
   const dropped = (kept: number[]) => {
-    const left = withoutNeedless(records, commands, kept);
+    const left = withoutUnneededFaults(records, commands, kept);
     return timesOf(records.filter((each) => !left.includes(each)));
   };
   expect(dropped([0, 1, 2])).toEqual([]);
@@ -37,7 +37,7 @@ test('the crashes and restarts of commands that are not needed leave the trace, 
 describe('a needed command is listed beside the cards', () => {
   const isListed = (command: string, trace: string) => {
     const { cards, records } = traceOf(`10#1 - command.applied id=c1\n${trace}`);
-    return commandsOffCards(cards, records, commandsOf(command), [0]).length > 0;
+    return commandsNotOnCards(cards, records, commandsOf(command), [0]).length > 0;
   };
 
   test('unless a card has its crash', () => {

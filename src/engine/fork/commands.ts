@@ -1,6 +1,6 @@
 import { samePlain } from '../../base/same.ts';
-import { statementOf } from '../../model/actions/index.ts';
-import type { Card, CardEvent } from '../../model/fork.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import type { EventCard, CardEvent } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -22,7 +22,7 @@ const OF_MANY = new Set<ScenarioCommand['do'] | undefined>(['killAz', 'disaster'
  * Returns the records without the faults, stops and starts of commands that the violation does not need, so that no card shows those
  * events.
  */
-export function withoutNeedless(
+export function withoutUnneededFaults(
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
   kept: readonly number[],
@@ -35,8 +35,8 @@ export function withoutNeedless(
 }
 
 /** Returns the indexes of the needed commands that no card shows. */
-export function commandsOffCards(
-  cards: readonly Card[],
+export function commandsNotOnCards(
+  cards: readonly EventCard[],
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
   kept: readonly number[],
@@ -68,7 +68,7 @@ export function schemaCommandsOf(
       (each) => each.n < n && each.event.verb === verb && each.event.table === table,
     );
     const alike = commands.flatMap((each, i) =>
-      samePlain(statementOf(each), ['do.ddl', verb, table]) ? i : [],
+      samePlain(actionStatement(each), ['do.ddl', verb, table]) ? i : [],
     );
     return alike[earlier.length] ?? [];
   });

@@ -1,7 +1,7 @@
 import type { CardKind } from '../../model/fork.ts';
 
 /** The kinds of events that explain a rule, besides the events that its violation names. A kind that is listed twice yields two events. */
-export interface Concerns {
+export interface RuleEventKinds {
   /** Kinds of events to show from the rule's step or from before it. */
   readonly before?: readonly CardKind[];
   /** Kinds of events to show from between the rule's step and the violation. */
@@ -11,7 +11,7 @@ export interface Concerns {
 }
 
 /** The events to show for each rule, by rule id. They describe rules, not stories, so they apply to any run without the rule. */
-export const CONCERNS: Readonly<Record<string, Concerns>> = {
+export const EVENT_KINDS_BY_RULE: Readonly<Record<string, RuleEventKinds>> = {
   'R-TSO-SYNC-FIRST': { after: ['pd.elected', 'pd.elected'] },
   'R-TSO-CLEAR': { before: ['pd.stepped-down'], after: ['pd.elected', 'pd.elected'] },
   'R-TSO-SAVE-GUARDED': { after: ['pd.elected'] },

@@ -1,10 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { traceOf } from '../../model/fork-testing.ts';
 import type { Ts } from '../../model/ts.ts';
-import { collected, inverted, namedWrite, overtaken, promisedBefore, type Witness } from './lookups.ts';
+import {
+  collectedTombstone,
+  invertedWrites,
+  namedWrite,
+  outOfOrderDdl,
+  resolvedTsBeforeWrite,
+  type EvidenceLookup,
+} from './lookups.ts';
 import { timesOf } from './testing.ts';
 
-const found = (witness: Witness, trace: string) => timesOf(witness(traceOf(trace).records));
+const found = (witness: EvidenceLookup, trace: string) => timesOf(witness(traceOf(trace).records));
 
 describe('a write that hides later ones', () => {
   /** The writes come at 1 ms, 2 ms and so on. */
@@ -12,17 +19,17 @@ describe('a write that hides later ones', () => {
     tss.map((ts, i) => `${i + 1} store-1 raw.proposed cluster=upstream key=a ts=${ts}`).join('\n');
 
   test('is the one with the highest timestamp, shown with the last write that it hides', () => {
-    expect(found(inverted('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
+    expect(found(invertedWrites('a'), writes(10, 50, 20, 30, 60))).toEqual([2, 4]);
   });
 
   test('is shown with as many hidden writes as were asked for, and only those after it', () => {
-    expect(found(inverted('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
-    expect(found(inverted('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
+    expect(found(invertedWrites('a', 2), writes(10, 50, 20, 30, 40, 60))).toEqual([2, 4, 5]);
+    expect(found(invertedWrites('a', 3), writes(10, 50, 20))).toEqual([2, 3]);
   });
 
   test('gives way to the last two writes if the timestamps only rise', () => {
-    expect(found(inverted('a'), writes(10, 20, 30))).toEqual([2, 3]);
-    expect(found(inverted('a'), '')).toEqual([]);
+    expect(found(invertedWrites('a'), writes(10, 20, 30))).toEqual([2, 3]);
+    expect(found(invertedWrites('a'), '')).toEqual([]);
   });
 });
 
@@ -43,7 +50,7 @@ test('a broken promise is the last resolved ts of the Region that covered a writ
     5 store-1 cdc.resolved regions=[1] ts=70
     6 store-2 raw.proposed region=1 key=b ts=40
     7 store-2 raw.proposed region=1 key=a ts=80`;
-  expect(found(promisedBefore('a', 40 as Ts), trace)).toEqual([1]);
+  expect(found(resolvedTsBeforeWrite('a', 40 as Ts), trace)).toEqual([1]);
 });
 
 describe('a version is lost to garbage collection', () => {
@@ -57,18 +64,18 @@ describe('a version is lost to garbage collection', () => {
     7 store-1 gc.collected store=1 safePoint=60`;
 
   test('by the first collection on that store that passes a later delete', () => {
-    expect(found(collected('a', 40 as Ts), trace('null'))).toEqual([1, 6]);
+    expect(found(collectedTombstone('a', 40 as Ts), trace('null'))).toEqual([1, 6]);
   });
 
   test('not by a later put, nor by its own delete', () => {
-    expect(found(collected('a', 40 as Ts), trace('x'))).toEqual([]);
-    expect(found(collected('a', 50 as Ts), trace('null'))).toEqual([]);
+    expect(found(collectedTombstone('a', 40 as Ts), trace('x'))).toEqual([]);
+    expect(found(collectedTombstone('a', 50 as Ts), trace('null'))).toEqual([]);
   });
 });
 
 test('schema changes that commit in the order of their versions overtake nothing', () => {
   const jobs = (...versions: number[]) =>
     versions.map((version, i) => `${i + 1} tidb-1 ddl.done ts=${i + 1} version=${version}`).join('\n');
-  expect(found(overtaken, jobs(1, 2, 3))).toEqual([]);
-  expect(found(overtaken, jobs(1, 3, 4, 2))).toEqual([2, 4]);
+  expect(found(outOfOrderDdl, jobs(1, 2, 3))).toEqual([]);
+  expect(found(outOfOrderDdl, jobs(1, 3, 4, 2))).toEqual([2, 4]);
 });

@@ -1,5 +1,5 @@
 import type { SentMessage } from '../../model/fork.ts';
-import type { Handled } from './recording.ts';
+import type { HandledItem } from './recording.ts';
 
 const HOPS_MAX = 12;
 /** A timer up to this long is a store batching its work, so a chain of causes continues through it. */
@@ -12,7 +12,7 @@ const MESSAGES_MAX = 2;
  * index, or −1 if the chain reaches none.
  */
 export function messagesTo(
-  items: ReadonlyMap<number, Handled>,
+  items: ReadonlyMap<number, HandledItem>,
   last: number,
   sources: readonly number[],
 ): { readonly source: number; readonly messages: readonly SentMessage[] } {
@@ -37,7 +37,10 @@ export function messagesTo(
 }
 
 /** Returns the delivered messages that a queue item sent. */
-export function messagesFrom(items: ReadonlyMap<number, Handled>, source: number): readonly SentMessage[] {
+export function messagesFrom(
+  items: ReadonlyMap<number, HandledItem>,
+  source: number,
+): readonly SentMessage[] {
   return [...items.values()].flatMap(({ cause, message, by, at }) =>
     cause === source && message !== null ? { ...message, to: by, at } : [],
   );

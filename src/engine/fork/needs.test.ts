@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { ms, violationOf } from '../../model/fork-testing.ts';
-import { GRACE_US } from '../../model/fork.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { commandAt, tinyScenario } from '../causes/testing.ts';
-import { findNeeds } from './needs.ts';
+import { findNeededCommands } from './needs.ts';
 import { finish } from './testing.ts';
 
 const VIOLATION = violationOf(100, 'linearizability.read', 'a');
@@ -18,7 +18,7 @@ function search(
 ) {
   const runs: (readonly ScenarioCommand[])[] = [];
   const { result, progress } = finish(
-    findNeeds({ ...tinyScenario(), commands }, VIOLATION, witnessed, function* (scenario, share) {
+    findNeededCommands({ ...tinyScenario(), commands }, VIOLATION, witnessed, function* (scenario, share) {
       yield share;
       runs.push(scenario.commands);
       return { fails: causes.every((i) => scenario.commands.some((each) => each === commands[i])), events };
@@ -46,7 +46,7 @@ test('a command after the violation is never named, and is delayed until a trial
   const { kept, runs } = search([...PUTS, put(200, 'late')], [1]);
   expect(kept).toEqual([1]);
   expect(new Set(runs.map((commands) => commands.at(-1)?.at))).toEqual(
-    new Set([VIOLATION.at + GRACE_US + 1]),
+    new Set([VIOLATION.at + VIOLATION_GRACE_US + 1]),
   );
 });
 

@@ -1,16 +1,16 @@
-import { endsOf } from '../../hunt/healing.ts';
+import { faultEndsOf } from '../../hunt/healing.ts';
 import { Shrinker } from '../../hunt/shrink.ts';
-import { GRACE_US } from '../../model/fork.ts';
-import type { Harm } from '../../model/fork.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Retrial } from './retrials.ts';
-import type { Work } from './work.ts';
+import type { SlicedWork } from './work.ts';
 
 const NO_PRINT = { steps: 0, digits: [] };
 
-export interface Needs {
+export interface NeededCommands {
   /** The indexes of the document's commands that suffice to reproduce the violation. */
   readonly kept: readonly number[];
   /** True if leaving out any one of the kept commands avoids the violation. False if the search reached its bound first. */
@@ -21,15 +21,15 @@ export interface Needs {
  * Finds the commands that a violation needs. The hunt's shrinker chooses which to leave out, and `retry` reports whether the same failure
  * still occurs. The commands at the indexes `witnessed` are always kept, because the cards show their results.
  */
-export function* findNeeds(
+export function* findNeededCommands(
   scenario: ScenarioDoc,
-  harm: Harm,
+  harm: TimedViolation,
   witnessed: readonly number[],
   retry: Retrial,
-): Work<Needs> {
+): SlicedWork<NeededCommands> {
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
-  const ends = endsOf(scenario.commands).filter((_, i) => places.includes(i));
+  const ends = faultEndsOf(scenario.commands).filter((_, i) => places.includes(i));
   // Continuations and later commands stay: without a continuation the load differs, and without later commands the run may end before the
   // violation. Later commands are delayed until after a trial, so that none can substitute for a command that is left out.
   const fixed = scenario.commands
@@ -37,7 +37,7 @@ export function* findNeeds(
     .map((each) =>
       isContinuation(each) || ends.includes(each)
         ? each
-        : { ...each, at: Math.max(each.at, at + GRACE_US + 1) },
+        : { ...each, at: Math.max(each.at, at + VIOLATION_GRACE_US + 1) },
     );
   const finding = { check, says, words: '', at, seenAt: at };
   const commands = scenario.commands.filter((_, i) => places.includes(i));
@@ -49,7 +49,7 @@ export function* findNeeds(
   for (const jobs of shrinker.dropCommands())
     for (const [i, job] of jobs.entries()) {
       left *= 0.85;
-      const whole = { ...scenario, commands: inOrder([...fixed, ...job.scenario.commands]) };
+      const whole = { ...scenario, commands: sortCommands([...fixed, ...job.scenario.commands]) };
       const isAlike = scenario.commands.every(
         (each, place) => !witnessed.includes(place) || whole.commands.includes(each),
       );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { violationOf } from '../../model/fork-testing.ts';
-import { checksOf, originOf } from './origin.ts';
+import { checksToHold, rootViolationOf } from './origin.ts';
 
 const LATE_WRITE = violationOf(1, 'resolved-ts-safety.late-write');
 const PASSED = violationOf(2, 'checkpoint-soundness.lacks');
@@ -8,17 +8,19 @@ const TABLES = violationOf(5, 'downstream-equality.differs', 1, 1, 0, 0, 1, ['di
 
 test('a violation is explained by the first one of its check', () => {
   const again = violationOf(3, 'checkpoint-soundness.lacks');
-  expect(originOf(again, [LATE_WRITE, PASSED, again])).toBe(PASSED);
+  expect(rootViolationOf(again, [LATE_WRITE, PASSED, again])).toBe(PASSED);
 });
 
 test('tables that differ are explained by the checkpoint that passed a write, or else by the earliest violation with evidence', () => {
-  expect(originOf(TABLES, [LATE_WRITE, PASSED, TABLES])).toBe(PASSED);
-  expect(originOf(TABLES, [violationOf(0, 'target-contents.differs'), LATE_WRITE, TABLES])).toBe(LATE_WRITE);
-  expect(originOf(TABLES, [TABLES, { ...PASSED, at: TABLES.at + 1 }])).toBe(TABLES);
+  expect(rootViolationOf(TABLES, [LATE_WRITE, PASSED, TABLES])).toBe(PASSED);
+  expect(rootViolationOf(TABLES, [violationOf(0, 'target-contents.differs'), LATE_WRITE, TABLES])).toBe(
+    LATE_WRITE,
+  );
+  expect(rootViolationOf(TABLES, [TABLES, { ...PASSED, at: TABLES.at + 1 }])).toBe(TABLES);
 });
 
 test('a rule must keep the checks of both violations, and must not lose a committed entry in silence', () => {
-  expect(checksOf(PASSED, TABLES)).toEqual(['checkpoint-soundness', 'downstream-equality']);
+  expect(checksToHold(PASSED, TABLES)).toEqual(['checkpoint-soundness', 'downstream-equality']);
   const diverged = violationOf(1, 'state-machine-safety.other-command');
-  expect(checksOf(diverged, diverged)).toContain('leader-completeness');
+  expect(checksToHold(diverged, diverged)).toContain('leader-completeness');
 });

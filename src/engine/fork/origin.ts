@@ -1,5 +1,5 @@
-import type { Harm } from '../../model/fork.ts';
-import { witnessesOf } from './witnesses.ts';
+import type { TimedViolation } from '../../model/fork.ts';
+import { evidenceLookupsOf } from './witnesses.ts';
 
 /** The violations that compare whole tables, and so are reported long after the event that caused them. */
 const OF_TOTALS = [
@@ -14,10 +14,10 @@ const OF_TOTALS = [
  * Returns the violation to explain: the first of the same check, or, if that compares whole tables, an earlier one that names the single
  * write behind it.
  */
-export function originOf(harm: Harm, violations: readonly Harm[]): Harm {
+export function rootViolationOf(harm: TimedViolation, violations: readonly TimedViolation[]): TimedViolation {
   const first = violations.find(({ check }) => check === harm.check) ?? harm;
   if (!OF_TOTALS.some((start) => harm.says[0].startsWith(start))) return first;
-  const earlier = violations.filter(({ at, says }) => at <= first.at && witnessesOf(says).length > 0);
+  const earlier = violations.filter(({ at, says }) => at <= first.at && evidenceLookupsOf(says).length > 0);
   return earlier.find(({ check }) => check === 'checkpoint-soundness') ?? earlier[0] ?? first;
 }
 
@@ -25,7 +25,7 @@ export function originOf(harm: Harm, violations: readonly Harm[]): Harm {
  * Returns the checks that must hold for a violation to count as prevented. Diverged logs add `leader-completeness`, since a committed entry
  * is lost even if no store goes on to apply another.
  */
-export function checksOf(origin: Harm, harm: Harm): readonly string[] {
+export function checksToHold(origin: TimedViolation, harm: TimedViolation): readonly string[] {
   return [
     origin.check,
     harm.check,

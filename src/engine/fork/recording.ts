@@ -9,7 +9,7 @@ import { isStore, storeActor } from '../servers/stores.ts';
 import type { Trial } from './trial.ts';
 
 /** A queue item that the simulator has handled, with its cause. */
-export interface Handled {
+export interface HandledItem {
   readonly cause: number;
   readonly at: SimTime;
   readonly by: ProcessId;
@@ -20,7 +20,7 @@ export interface Handled {
 }
 
 /** A simulation step in which a process checked whether the rule is on. */
-export interface Consultation {
+export interface RuleCheck {
   readonly step: number;
   readonly at: SimTime;
   readonly by: ProcessId;
@@ -45,8 +45,8 @@ const KEPT_MAX = 400_000;
 /** Records a trial's trace, queue items and rule checks, from now until a given time. */
 export class Recording {
   readonly records: TraceRecord[] = [];
-  items = new Map<number, Handled>();
-  readonly consultations: Consultation[] = [];
+  items = new Map<number, HandledItem>();
+  readonly consultations: RuleCheck[] = [];
 
   readonly leases: LeaseChange[] = [];
   private readonly leased = new Map<ProcessId, ReadonlyMap<RegionId, SimTime>>();
@@ -101,7 +101,7 @@ export class Recording {
   }
 }
 
-function sentOf({ message, from, sentAt }: Delivery, at: SimTime): Handled['message'] {
+function sentOf({ message, from, sentAt }: Delivery, at: SimTime): HandledItem['message'] {
   const sent = { kind: message.kind, from, sentAt };
   if (message.kind !== 'raft.batch' || !isSlow({ sentAt, at })) return sent;
   return {

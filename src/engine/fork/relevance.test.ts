@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { traceOf } from '../../model/fork-testing.ts';
-import { elsewhereThan, isTurningPoint, processesOf, relevanceTo } from './relevance.ts';
+import { unrelatedTo, isTurningPoint, processesOf, relevanceTo } from './relevance.ts';
 
 const recordOf = (line: string) => must(traceOf(`1 ${line}`).records[0], 'a record');
 const WRITE = recordOf('store-1 txn.commit-proposed region=1 key=a startTs=30 ts=40');
@@ -49,7 +49,7 @@ describe('relevance', () => {
 
 describe('an event is about something else than the evidence', () => {
   const isElsewhere = (line: string, past = '', evidence = [WRITE]) =>
-    elsewhereThan(evidence, traceOf(past).records)(recordOf(`store-1 ${line}`));
+    unrelatedTo(evidence, traceOf(past).records)(recordOf(`store-1 ${line}`));
 
   test.each([
     ['txn.locked key=b region=1', true],

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Shown } from './lookups.ts';
+import type { CardRecord } from './lookups.ts';
 
 /** The fields that relate two events, with their weights: a shared transaction or key counts more than a shared Region. */
 const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
@@ -18,7 +18,7 @@ const STAMPS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
 const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 
 /** The bonus for an event of the rule's step. Only an event about the violation's key, timestamp or transaction outweighs it. */
-export const OF_STEP = 7;
+export const RULE_STEP_BONUS = 7;
 
 /** Changes of leadership. The newest one matters whichever process it happened to, so the rule's process gets no bonus. */
 const HANDOVERS: readonly string[] = [
@@ -33,7 +33,7 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
 }
 
 /** Returns the processes that an event happens to. The event is drawn on the lane of the first. */
-export function processesOf({ by, event }: Pick<Shown, 'by' | 'event'>): readonly ProcessId[] {
+export function processesOf({ by, event }: Pick<CardRecord, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;
   if (name === 'fault.zone-cut-off') return [];
@@ -46,7 +46,10 @@ export function processesOf({ by, event }: Pick<Shown, 'by' | 'event'>): readonl
  * Returns a function that scores how closely an event relates to the key, transaction and Region in `evidence`, and to the process `actor`
  * that checked the rule.
  */
-export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (record: Shown) => number {
+export function relevanceTo(
+  evidence: readonly CardRecord[],
+  actor: ProcessId,
+): (record: CardRecord) => number {
   const harmed = TIES.map(([weight, ...fields]) => {
     // An event about many keys or Regions does not identify the one that the violation is about.
     const named = evidence
@@ -66,10 +69,10 @@ export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (reco
 }
 
 /** Returns a test that is true for an event about other keys or Regions than `evidence`, with no transaction or timestamp in common. */
-export function elsewhereThan(
-  evidence: readonly Shown[],
+export function unrelatedTo(
+  evidence: readonly CardRecord[],
   past: readonly TraceRecord[],
-): (record: Shown) => boolean {
+): (record: CardRecord) => boolean {
   const harmed = (fields: readonly string[]) => {
     const lists = evidence.flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])));
     return new Set(lists.filter(({ length }) => length === 1).flat());
@@ -89,7 +92,7 @@ export function elsewhereThan(
 }
 
 /** False for routine events that no card should show, such as a peer becoming a follower, or a process's first start. */
-export function isTurningPoint({ at, by, event }: Shown): boolean {
+export function isTurningPoint({ at, by, event }: CardRecord): boolean {
   switch (event.kind) {
     case 'raft.role-changed':
       return event.role === 'leader' && !by.startsWith('r-');

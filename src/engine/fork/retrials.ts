@@ -1,10 +1,10 @@
-import { GRACE_US } from '../../model/fork.ts';
-import type { Harm } from '../../model/fork.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isSameFailure } from './same-failure.ts';
-import { play } from './search.ts';
+import { runTrial } from './search.ts';
 import { Trial } from './trial.ts';
-import type { Work } from './work.ts';
+import type { SlicedWork } from './work.ts';
 
 const KEYFRAMES_MAX = 24;
 
@@ -12,14 +12,14 @@ const KEYFRAMES_MAX = 24;
 export type Retrial = (
   scenario: ScenarioDoc,
   share: number,
-) => Work<{ readonly fails: boolean; readonly events: number }>;
+) => SlicedWork<{ readonly fails: boolean; readonly events: number }>;
 
 /** Returns the retrials for one violation. Runs that share their first commands agree up to the next one, so each continues from a keyframe of an earlier run. */
-export function retrialsOf({ commands }: ScenarioDoc, harm: Harm): Retrial {
+export function retrialsOf({ commands }: ScenarioDoc, harm: TimedViolation): Retrial {
   const keyframes = new Map<string, Trial>();
-  const isHarm = (found: Harm) => isSameFailure(found, harm, commands);
+  const isHarm = (found: TimedViolation) => isSameFailure(found, harm, commands);
   return function* (scenario, share) {
-    const until = harm.at + GRACE_US;
+    const until = harm.at + VIOLATION_GRACE_US;
     const moments = [
       ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
     ];
@@ -31,11 +31,11 @@ export function retrialsOf({ commands }: ScenarioDoc, harm: Harm): Retrial {
     const before = world.handled;
     const fails = () => trial.violations.some(isHarm);
     for (const moment of moments.filter((each) => each > world.now)) {
-      yield* play(trial, moment, fails, share);
+      yield* runTrial(trial, moment, fails, share);
       if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
         keyframes.set(keyAt(moment), trial.fork(Infinity));
     }
-    yield* play(trial, until, fails, share);
+    yield* runTrial(trial, until, fails, share);
     return { fails: fails(), events: world.handled - before };
   };
 }

@@ -1,25 +1,25 @@
-import { GRACE_US } from '../../model/fork.ts';
-import type { Harm, RuleVerdict } from '../../model/fork.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { TimedViolation, RuleVerdict } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withRule } from '../../scenario/rules/index.ts';
 import { candidateRules, neededTogether } from './candidates.ts';
-import { play } from './search.ts';
+import { runTrial } from './search.ts';
 import { Trial } from './trial.ts';
-import type { Work } from './work.ts';
+import type { SlicedWork } from './work.ts';
 
 /** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;
 
 /** Finds the rule whose absence causes a run's first violation, by repeating the run with each disabled rule switched on. */
-export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
+export function* findRule(scenario: ScenarioDoc): SlicedWork<RuleVerdict> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
   const off = candidateRules(scenario.rules, first.check);
   const tried = off.slice(0, CANDIDATES_MAX);
   const untried = off.length - tried.length;
-  const hasIt = (found: readonly Harm[]) =>
-    found.some(({ check, at }) => check === first.check && at <= first.at + GRACE_US);
+  const hasIt = (found: readonly TimedViolation[]) =>
+    found.some(({ check, at }) => check === first.check && at <= first.at + VIOLATION_GRACE_US);
   const harmed = { first, forfeited: harms.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of tried.entries()) {
     const remaining = yield* firstViolations(
@@ -38,13 +38,13 @@ export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
-export function* judgeRule(scenario: ScenarioDoc, rule: string): Work<RuleVerdict> {
+export function* judgeRule(scenario: ScenarioDoc, rule: string): SlicedWork<RuleVerdict> {
   const remaining = yield* firstViolations(Trial.of(scenario, rule, true, {}), () => false, 0);
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
 /** Returns the run's first violation. If it has none, returns each check's first finding of damage (a guarantee that a command forfeited). */
-function* firstHarms(scenario: ScenarioDoc): Work<Harm[]> {
+function* firstHarms(scenario: ScenarioDoc): SlicedWork<TimedViolation[]> {
   const trial = Trial.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
   if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
@@ -56,14 +56,14 @@ function* firstHarms(scenario: ScenarioDoc): Work<Harm[]> {
 /** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */
 function* firstViolations(
   trial: Trial,
-  isEnough: (found: readonly Harm[]) => boolean,
+  isEnough: (found: readonly TimedViolation[]) => boolean,
   share: number,
-): Work<Harm[]> {
-  const found: Harm[] = [];
+): SlicedWork<TimedViolation[]> {
+  const found: TimedViolation[] = [];
   trial.run.listener = ({ at, event }) => {
     if (event.kind === 'check.violated' && !found.some(({ check }) => check === event.check))
       found.push({ at, check: event.check, says: event.says });
   };
-  yield* play(trial, Infinity, () => isEnough(found), share);
+  yield* runTrial(trial, Infinity, () => isEnough(found), share);
   return found;
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Harm } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
 import { composeTs } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isSameFailure } from './same-failure.ts';
 
-const harm = (says: ViolationStatement): Harm => ({ at: 0, check: '', says });
+const harm = (says: ViolationStatement): TimedViolation => ({ at: 0, check: '', says });
 
 test('the loss of another schema change is another failure', () => {
   const lost = (verb: string, ms: number) =>

@@ -2,18 +2,18 @@ import { AssertionError, must } from '../../base/assert.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isOfLeases } from './history/states.ts';
-import { Recording, type Consultation } from './recording.ts';
+import { isLeaseCheck } from './history/states.ts';
+import { Recording, type RuleCheck } from './recording.ts';
 import { Trial } from './trial.ts';
-import { lastThat, type Work } from './work.ts';
-import { GRACE_US } from '../../model/fork.ts';
-import type { Fork, Harm } from '../../model/fork.ts';
+import { findLastPassing, type SlicedWork } from './work.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { Fork, TimedViolation } from '../../model/fork.ts';
 
-export interface Found {
+export interface StepSearchResult {
   /** The recording of the run without the rule, up to the violation. */
   readonly broken: Pick<Recording, 'records' | 'items' | 'leases'>;
   /** The step at which the rule matters; null if no step was confirmed. */
-  readonly step: Consultation | null;
+  readonly step: RuleCheck | null;
   /** The recording of the run with the rule on from `step`, or from the start if there is no step. */
   readonly saved: Pick<Recording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
@@ -26,7 +26,12 @@ const KEYFRAMES = 12;
  * Runs a trial up to a time, or until `isDone` holds. A server may assert an invariant that a disabled rule would have ensured; that ends
  * the trial.
  */
-export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share: number): Work<void> {
+export function* runTrial(
+  trial: Trial,
+  until: SimTime,
+  isDone: () => boolean,
+  share: number,
+): SlicedWork<void> {
   try {
     while (!isDone() && trial.run.state === 'running' && !trial.advance(until, PORTION_ITEMS)) yield share;
   } catch (error) {
@@ -36,10 +41,10 @@ export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share
 }
 
 /** Records the run up to a violation that no rule prevents. */
-export function* recordHarm(scenario: ScenarioDoc, harm: Harm): Work<Found> {
+export function* recordViolation(scenario: ScenarioDoc, harm: TimedViolation): SlicedWork<StepSearchResult> {
   const { at: harmAt, check } = harm;
   const trial = Trial.of(scenario, '', false, harm);
-  const broken = new Recording(trial, harmAt, isOfLeases(check));
+  const broken = new Recording(trial, harmAt, isLeaseCheck(check));
   while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
   return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
@@ -48,15 +53,15 @@ export function* recordHarm(scenario: ScenarioDoc, harm: Harm): Work<Found> {
  * Finds the rule's step: the check of the rule at which switching it on still prevents the violation, while switching it on at the next
  * check does not. A violation of any of `checks` counts; `origin` is the first one.
  */
-export function* findStep(
+export function* findRuleStep(
   scenario: ScenarioDoc,
   rule: string,
   checks: readonly string[],
-  origin: Harm,
-): Work<Found & { readonly broken: Recording }> {
+  origin: TimedViolation,
+): SlicedWork<StepSearchResult & { readonly broken: Recording }> {
   const harmAt = origin.at;
   const first = Trial.of(scenario, rule, false, origin);
-  const probesLeases = checks.some(isOfLeases);
+  const probesLeases = checks.some(isLeaseCheck);
   const broken = new Recording(first, harmAt, probesLeases);
   const keyframes: Trial[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
@@ -68,7 +73,7 @@ export function* findStep(
   }
 
   let left = 0.6;
-  function* isSaved(trial: Trial, until: SimTime, store?: StoreId): Work<boolean> {
+  function* isSaved(trial: Trial, until: SimTime, store?: StoreId): SlicedWork<boolean> {
     left *= 0.85;
     try {
       while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
@@ -79,7 +84,7 @@ export function* findStep(
     }
     return !trial.violates(checks, store);
   }
-  const forkAt = ({ step }: Consultation) =>
+  const forkAt = ({ step }: RuleCheck) =>
     must(
       keyframes.findLast(({ steps }) => steps <= step),
       'keyframe',
@@ -89,30 +94,33 @@ export function* findStep(
    * Finds the step on the store that the violation blames. When several stores lack the rule and each breaks the check, the step that saves
    * them all may be on another store.
    */
-  function* stepOfCulprit(step: Consultation): Work<Pick<Found, 'step' | 'saved'> | null> {
+  function* stepOfCulprit(step: RuleCheck): SlicedWork<Pick<StepSearchResult, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
     const later = broken.consultations.filter((each) => each.step > step.step && isOfStore(each, store));
     if (later.length === 0 || isOfStore(step, store)) return null;
     const without = forkAt({ ...step, step: step.step + 1 });
     yield* isSaved(without, Infinity);
     if (!isOfStore(step, without.culprit(checks))) return null;
-    const own = later[yield* lastThat(later, (each) => isSaved(forkAt(each), harmAt + GRACE_US, store))];
+    const own =
+      later[
+        yield* findLastPassing(later, (each) => isSaved(forkAt(each), harmAt + VIOLATION_GRACE_US, store))
+      ];
     if (own === undefined) return null;
     const trial = forkAt(own);
-    const saved = new Recording(trial, harmAt + GRACE_US, probesLeases);
-    yield* isSaved(trial, harmAt + GRACE_US, store);
+    const saved = new Recording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    yield* isSaved(trial, harmAt + VIOLATION_GRACE_US, store);
     return { step: own, saved };
   }
 
   let candidates = broken.consultations;
-  let putOff: Pick<Found, 'step' | 'saved'> | null = null;
+  let putOff: Pick<StepSearchResult, 'step' | 'saved'> | null = null;
   // Short trials nearly always find the step. If that step only delays the violation, whole runs try the earlier steps.
-  for (const until of [harmAt + GRACE_US, Infinity]) {
-    const index = yield* lastThat(candidates, (each) => isSaved(forkAt(each), until));
+  for (const until of [harmAt + VIOLATION_GRACE_US, Infinity]) {
+    const index = yield* findLastPassing(candidates, (each) => isSaved(forkAt(each), until));
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new Recording(trial, harmAt + GRACE_US, probesLeases);
+    const saved = new Recording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
       const own = yield* stepOfCulprit(step);
       return own === null
@@ -125,12 +133,12 @@ export function* findStep(
   const always = Trial.of(scenario, rule, true, origin);
   const saved = new Recording(always, 0);
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
-  if (!(yield* isSaved(always, harmAt + GRACE_US))) return failed;
+  if (!(yield* isSaved(always, harmAt + VIOLATION_GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
   // Something else, such as a second disabled rule, breaks the same check later.
   return { ...failed, ...putOff, ending: 'later' };
 }
 
-const isOfStore = ({ by }: Consultation, store: StoreId) => by.endsWith(`store-${store}`);
+const isOfStore = ({ by }: RuleCheck, store: StoreId) => by.endsWith(`store-${store}`);
 
 const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');

@@ -1,12 +1,12 @@
 import { assert } from '../../base/assert.ts';
 import type { RuleSwitch, RunRules } from '../../model/config.ts';
-import type { Harm } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { judgesOf } from '../analysis/analysis.ts';
-import { UNJUDGED } from '../analysis/findings.ts';
-import { violationEvent, type Judges } from '../analysis/judges.ts';
+import { createCheckRunner } from '../analysis/analysis.ts';
+import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
+import { violationEvent, type CheckRunner } from '../analysis/judges.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 
@@ -26,7 +26,7 @@ class Switch implements RuleSwitch {
 }
 
 /** What a trial looks for. With `isForfeited`, guarantees that a command has forfeited also count as violated. */
-export type Sought = Pick<Harm, 'isForfeited'>;
+export type ViolationScope = Pick<TimedViolation, 'isForfeited'>;
 
 /** A run with checks in which one rule is on only from a given step. A step is a queue item, a command or a sample. */
 export class Trial {
@@ -38,7 +38,7 @@ export class Trial {
 
   private constructor(
     readonly run: Run,
-    private readonly judges: Judges,
+    private readonly judges: CheckRunner,
     private readonly live: Switch,
     readonly onFrom: number,
     public steps: number,
@@ -50,7 +50,7 @@ export class Trial {
         return judges.takeNews().map(violationEvent);
       },
       sample: () => undefined,
-      standing: () => UNJUDGED,
+      standing: () => NO_CHECK_RESULTS,
     };
     run.onStep = () => {
       this.onStep?.(this.steps, live.wasConsulted);
@@ -60,12 +60,17 @@ export class Trial {
   }
 
   /** Returns a trial at time 0 in which the rule is always or never on. With '' as the rule, it is the document's own run. */
-  static of(scenario: ScenarioDoc, rule: string, isOn: boolean, { isForfeited = false }: Sought): Trial {
+  static of(
+    scenario: ScenarioDoc,
+    rule: string,
+    isOn: boolean,
+    { isForfeited = false }: ViolationScope,
+  ): Trial {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
     const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
     assert(started.ok, 'a run that has failed can be built');
-    const judges = judgesOf(scenario);
+    const judges = createCheckRunner(scenario);
     judges.isStrict = isForfeited;
     return new Trial(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
@@ -83,7 +88,7 @@ export class Trial {
     return copy;
   }
 
-  get violations(): readonly Harm[] {
+  get violations(): readonly TimedViolation[] {
     return this.judges.violations;
   }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { eventOf, violationOf } from '../../model/fork-testing.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { witnessesOf } from './witnesses.ts';
+import { evidenceLookupsOf } from './witnesses.ts';
 
 /**
  * Each case has a violation and a trace. A line with `-` must not be chosen. Every other line must be, and its fields before `|`
@@ -464,7 +464,9 @@ test.each(CASES.map(([shows, says, trace]) => [says[0], shows, says, trace] as c
       cause: 0,
       event,
     }));
-    const chosen = new Set(witnessesOf(violationOf(0, ...says).says).flatMap((witness) => witness(past)));
+    const chosen = new Set(
+      evidenceLookupsOf(violationOf(0, ...says).says).flatMap((witness) => witness(past)),
+    );
     expect([...chosen].map(({ n }) => n - misses.length).sort((a, b) => a - b)).toEqual(
       trace.flatMap((line, i) => (isWanted(line) ? i : [])),
     );

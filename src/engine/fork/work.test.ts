@@ -1,19 +1,22 @@
 import { expect, test } from 'vitest';
 import { finish } from './testing.ts';
-import { lastThat, within } from './work.ts';
+import { findLastPassing, withProgressRange } from './work.ts';
 
 test('the progress of a part is scaled to its range of the whole', () => {
   function* part() {
     yield* [0, 0.5, 1];
     return 'done';
   }
-  expect(finish(within([0.25, 0.75], part()))).toEqual({ result: 'done', progress: [0.25, 0.5, 0.75] });
+  expect(finish(withProgressRange([0.25, 0.75], part()))).toEqual({
+    result: 'done',
+    progress: [0.25, 0.5, 0.75],
+  });
 });
 
 /** Searches 0 to `length` − 1, of which those up to `last` pass. The progress lists the elements that were tried. */
 const searched = (length: number, last: number) =>
   finish(
-    lastThat([...Array(length).keys()], function* (each) {
+    findLastPassing([...Array(length).keys()], function* (each) {
       yield each;
       return each <= last;
     }),

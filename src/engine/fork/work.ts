@@ -1,8 +1,11 @@
 /** A computation that runs in slices. Between two slices it yields its rough progress, from 0 to 1. */
-export type Work<Result> = Generator<number, Result, void>;
+export type SlicedWork<Result> = Generator<number, Result, void>;
 
 /** Runs `work` as part of a larger computation, with its progress scaled to the range from `from` to `to`. */
-export function* within<Result>([from, to]: readonly [number, number], work: Work<Result>): Work<Result> {
+export function* withProgressRange<Result>(
+  [from, to]: readonly [number, number],
+  work: SlicedWork<Result>,
+): SlicedWork<Result> {
   for (;;) {
     const next = work.next();
     if (next.done === true) return next.value;
@@ -14,7 +17,10 @@ export function* within<Result>([from, to]: readonly [number, number], work: Wor
  * Returns the index of an element that passes while the next does not, or −1. This is a galloping search from the end, where the answer
  * usually is.
  */
-export function* lastThat<T>(all: readonly T[], passes: (each: T) => Work<boolean>): Work<number> {
+export function* findLastPassing<T>(
+  all: readonly T[],
+  passes: (each: T) => SlicedWork<boolean>,
+): SlicedWork<number> {
   let [passing, failing] = [-1, all.length];
   for (let stride = 1; failing - passing > 1; stride *= 4) {
     const index = passing < 0 ? Math.max(0, failing - stride) : (passing + failing) >> 1;

@@ -1,4 +1,4 @@
-import type { Committed, Followed } from '../../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../../model/committed.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
 import { sqlServerActor } from '../servers/targets.ts';
@@ -7,7 +7,11 @@ import { sqlServerActor } from '../servers/targets.ts';
  * Returns the transactions that a database has executed after the position `since`; all of them if `since` is not an earlier position of
  * this run.
  */
-export function committedIn(world: World, process: ProcessId, since: Followed): Committed | null {
+export function committedTxnsIn(
+  world: World,
+  process: ProcessId,
+  since: SqlHistoryPosition,
+): SqlHistory | null {
   if (!world.hasProcess(process) || world.process(process).kind !== 'sql-server') return null;
   const { log, initial: tables } = sqlServerActor(world.process(process));
   const digestAt = (length: number): number => log.at(length - 1)?.digest ?? 0;

@@ -1,9 +1,9 @@
 import type { Cause } from '../../model/cause.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
-import type { Position } from '../outcome/positions.ts';
+import type { ChangefeedPosition } from '../outcome/positions.ts';
 import { readsRow } from '../reads/index.ts';
-import { progressOf } from '../run/rehearsal.ts';
+import { rehearsalProgressOf } from '../run/rehearsal.ts';
 import { targetRows } from '../servers/targets.ts';
 import type {
   ChangefeedRow,
@@ -35,27 +35,27 @@ import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { transactionsRow } from '../servers/transactions.ts';
 import { lagUs } from '../run/watch.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
-import { UNJUDGED } from '../analysis/findings.ts';
-import type { Standing } from '../analysis/findings.ts';
+import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
+import type { CheckResults } from '../analysis/findings.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
 import { markCaptures, markChangefeeds, pdCause, markRegions, markViews } from './late.ts';
 import { waitRows } from './waits.ts';
 import { hasReaders, hasTransactions } from '../../scenario/workloads/traits.ts';
-import { impossible } from '../actions/index.ts';
+import { whyImpossible } from '../actions/index.ts';
 import { undoRowOf } from '../recovery/index.ts';
 import { relayingRowOf } from './relaying.ts';
 
 /** Builds the frame of a run at its current time: plain rows, made from each server's status. */
 export function frameOf(run: Run): Frame {
   const { world, watch, conductor, scenario } = run;
-  const standing = run.witness?.standing(run) ?? UNJUDGED;
+  const standing = run.witness?.standing(run) ?? NO_CHECK_RESULTS;
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
   const regions = regionRows(stores, changefeeds, run);
   const sent = watch.rates.replication();
   const relayed = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
-  const present = new Present(run);
+  const present = new RunMoment(run);
 
   const { outcome, caveats } = outcomeOf(run, standing, present);
   const waiting = new Map(
@@ -100,7 +100,7 @@ export function frameOf(run: Run): Frame {
     alertGauges: standing.alertGauges,
     recovery: standing.recovery,
     undo: undoRowOf(world),
-    rehearsal: progressOf(watch.rehearsal),
+    rehearsal: rehearsalProgressOf(watch.rehearsal),
     census: standing.counts,
     faults: conductor.faults,
     ...waitRows(run, regions),
@@ -123,7 +123,7 @@ export function frameOf(run: Run): Frame {
 /** The tables of a frame; null without `cluster.tables`. The committed state comes from the checks, so it dates from their last sample. */
 export function tablesRow(
   run: Run,
-  standing: Standing = run.witness?.standing(run) ?? UNJUDGED,
+  standing: CheckResults = run.witness?.standing(run) ?? NO_CHECK_RESULTS,
 ): TablesRow | null {
   const { tables } = run.scenario.cluster;
   if (tables === undefined) return null;
@@ -362,7 +362,7 @@ function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
     const { id, kind, cluster, zone, health } = process;
     const isGone =
       health === 'down' &&
-      impossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
+      whyImpossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
     rows.push({
       id,
       kind,
@@ -400,7 +400,7 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
   });
 }
 
-function ownerless(id: string, { checkpoint, resolved }: Position): ChangefeedRow {
+function ownerless(id: string, { checkpoint, resolved }: ChangefeedPosition): ChangefeedRow {
   return {
     id,
     state: 'no owner',

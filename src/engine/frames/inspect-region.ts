@@ -15,12 +15,12 @@ import type { Process } from '../../sim/process.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { safeTsFacts } from '../reads/index.ts';
 import { frameOf } from './frame.ts';
-import { fact, label, realFacts, verbatim, yesOrNo } from './inspection.ts';
+import { fact, label, importedClusterFacts, verbatim, yesOrNo } from './inspection.ts';
 import { storeIds, storeProcess, storeActor } from '../servers/stores.ts';
 import { mergeTarget } from '../actions/regions.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
-import { offer } from './offer.ts';
+import { offerAction } from './offer.ts';
 
 /** How many log entries the inspector shows side by side, which is what fits its panel. */
 const COLUMNS = 24;
@@ -40,7 +40,7 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
     title: `Region ${id}`,
     subtitle: ['inspect.region', row.startWords, row.endWords, row.leader],
     facts: [
-      ...realFacts(run.scenario.cluster.regions?.[id - 1]),
+      ...importedClusterFacts(run.scenario.cluster.regions?.[id - 1]),
       ...regionFacts(row),
       ...safeTsFacts(row.id, null, run),
       ...(row.cluster === 'upstream' ? idleFacts(id, run) : []),
@@ -92,7 +92,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   if (detail !== null)
     facts.push(...detailFacts(detail, shown.role === 'leader'), ...relayFacts(detail, run));
   const actions = [
-    offer(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
+    offerAction(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
   ];
   return {
     ref: `peer:${region}@${store}`,
@@ -267,14 +267,14 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
 
 function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   const { id } = row;
-  const actions = [offer(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run)];
+  const actions = [offerAction(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run)];
   const rows = pdOf(run.world).state.regions();
   const at = rows.findIndex(({ region }) => region.id === id);
   const before = rows[at - 1]?.region;
   const after = mergeTarget(id, run.world);
   if (after !== null)
     actions.push(
-      offer(
+      offerAction(
         `merge into Region ${after.id}, the next one`,
         { do: 'mergeRegion', region: id, target: after.id },
         run,
@@ -282,7 +282,7 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
     );
   if (at > 0 && before !== undefined) {
     actions.push(
-      offer(
+      offerAction(
         `merge into Region ${before.id}, the one before`,
         { do: 'mergeRegion', region: id, target: before.id },
         run,
@@ -291,20 +291,20 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
   }
   for (const store of row.stores) {
     actions.push(
-      offer(`transfer the leader to store ${store}`, { do: 'transferLeader', region: id, store }, run),
+      offerAction(`transfer the leader to store ${store}`, { do: 'transferLeader', region: id, store }, run),
     );
   }
   const stores = storeIds(run.world);
   for (const to of stores.filter((store) => !row.stores.includes(store))) {
-    actions.push(offer(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run));
+    actions.push(offerAction(`add a replica on store ${to}`, { do: 'addPeer', region: id, store: to }, run));
     for (const from of row.stores) {
       const words = `move the replica on store ${from} to store ${to}`;
-      actions.push(offer(words, { do: 'movePeer', region: id, from, to }, run));
+      actions.push(offerAction(words, { do: 'movePeer', region: id, from, to }, run));
     }
   }
   for (const store of row.stores)
     actions.push(
-      offer(`remove the replica from store ${store}`, { do: 'removePeer', region: id, store }, run),
+      offerAction(`remove the replica from store ${store}`, { do: 'removePeer', region: id, store }, run),
     );
   return actions;
 }

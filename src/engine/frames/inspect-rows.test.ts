@@ -3,9 +3,9 @@ import { ACCOUNTS_ONLY, withJob } from '../../model/catalogue.ts';
 import { ACCOUNTS, encodeRow } from '../../model/table-row.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
-import { rowFacts, rowsOf } from './inspect-rows.ts';
+import { rowFacts, cdcRowBatchOf } from './inspect-rows.ts';
 
 const ROW: CdcTxnRow = {
   phase: 'prewrite',
@@ -32,7 +32,9 @@ function batch(over: Partial<CdcEventBatch>): CdcEventBatch {
 
 function words(message: CdcEventBatch, catalogue = ACCOUNTS_ONLY): string[] {
   return rowFacts(message, catalogue).map(({ group, name, value }) =>
-    [group, name, value].map((each) => (typeof each === 'string' ? each : put(each, english))).join(' | '),
+    [group, name, value]
+      .map((each) => (typeof each === 'string' ? each : formatStatement(each, english)))
+      .join(' | '),
   );
 }
 
@@ -84,8 +86,8 @@ test('a commit and a rollback of a lock that was told have no value of their own
 });
 
 test('only feeds with rows have any, and of many the rest is counted', () => {
-  expect(rowsOf({ kind: 'cdc.resolved', bytes: 1 })).toBeNull();
-  expect(rowsOf(batch({}))).toBeNull();
+  expect(cdcRowBatchOf({ kind: 'cdc.resolved', bytes: 1 })).toBeNull();
+  expect(cdcRowBatchOf(batch({}))).toBeNull();
   const rows = Array.from({ length: 15 }, (_, i) => ({ key: `k${i}`, value: 'v', ts: composeTs(1, i) }));
   expect(words(batch({ rows })).at(-1)).toBe('rows | more rows | 3');
 });

@@ -15,7 +15,7 @@ const VALUE_CHARS_MAX = 40;
 const BYTES_MAX = 48;
 
 /** Returns the message as an event feed's batch if it carries rows; otherwise null. */
-export function rowsOf(message: Message): CdcEventBatch | null {
+export function cdcRowBatchOf(message: Message): CdcEventBatch | null {
   if (message.kind !== 'cdc.events') return null;
   const batch = message as CdcEventBatch;
   return batch.rows.length + (batch.txns?.length ?? 0) > 0 ? batch : null;

@@ -9,7 +9,7 @@ import type { Run } from '../run/run.ts';
 import { captureActor } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
 import { etcdRow } from '../servers/etcd.ts';
-import { etcdInside, pdOf } from '../servers/pd.ts';
+import { embeddedEtcd, pdOf } from '../servers/pd.ts';
 import { frameOf, tablesRow } from './frame.ts';
 import { fact, label, verbatim, yesOrNo } from './inspection.ts';
 import { isReader } from '../../model/reads.ts';
@@ -102,7 +102,7 @@ export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
 }
 
 function embeddedEtcdFacts({ id, health }: Process, world: World): InspectionFact[] {
-  const etcd = etcdInside(world, id);
+  const etcd = embeddedEtcd(world, id);
   if (etcd === null || health === 'down') return [];
   return [
     fact('etcd', 'leader', etcd.leader === '' ? label('nobody') : etcd.leader, 'leader'),

@@ -7,8 +7,8 @@ import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { hasDisk, storeActor } from '../servers/stores.ts';
-import { fact, label, realFacts, verbatim } from './inspection.ts';
-import { offer } from './offer.ts';
+import { fact, label, importedClusterFacts, verbatim } from './inspection.ts';
+import { offerAction } from './offer.ts';
 
 /** The most Regions for which the inspector explains why they are still on a leaving store. The first few are enough. */
 const REGIONS_MAX = 5;
@@ -44,7 +44,10 @@ function standingFacts(process: Process, { world, scenario }: Run): InspectionFa
   const pd = pdOf(world).state;
   const standing = pd.storeStanding(store.id);
   if (standing === null) return [];
-  const facts = [...realFacts(scenario.cluster.stores[store.id - 1]), fact('pd', 'state', standing.state)];
+  const facts = [
+    ...importedClusterFacts(scenario.cluster.stores[store.id - 1]),
+    fact('pd', 'state', standing.state),
+  ];
   const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
   if (labels.length > 0) facts.push(fact('pd', 'labels', labels.join(', ')));
   if (standing.evicted) facts.push(fact('pd', 'mayLead', label('no')));
@@ -62,11 +65,11 @@ export function storeActions(store: StoreId, run: Run): OfferedAction[] {
   const standing = pdOf(run.world).state.storeStanding(store);
   return [
     standing?.state === 'Offline'
-      ? offer(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
-      : offer(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
+      ? offerAction(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
+      : offerAction(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
     standing?.evicted === true
-      ? offer(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
-      : offer(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
-    offer(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
+      ? offerAction(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
+      : offerAction(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
+    offerAction(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),
   ];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SERVERS } from '../../model/servers.ts';
 import type { Engine } from '../api.ts';
-import { engineOf, scripted, storyOf } from '../testing.ts';
+import { engineOf, playScript, storyOf } from '../testing.ts';
 
 /** Stories that together have every kind of process, each with the number of events within which it sends most kinds of message. */
 const STORIES = {
@@ -68,7 +68,7 @@ test('a leader shows no lease once it has given it up for a merge, or has died',
   merging.advance(2_300_000);
   expect(leaseOf(merging)).toBe('none: reads ask the quorum');
 
-  const dead = scripted('lease-in-merge', 1, ['900ms kill process=store-1']);
+  const dead = playScript('lease-in-merge', 1, ['900ms kill process=store-1']);
   expect(leaseOf(dead)).toBeUndefined();
   expect(dead.frame().peers.find(({ region, store }) => region === 1 && store === 1)?.leaseUntil).toBe(0);
 });

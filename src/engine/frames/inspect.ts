@@ -4,7 +4,7 @@ import { formatDuration, formatInstant } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import { changefeedCause } from '../causes/changefeed.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { changefeedLagUs } from '../outcome/delivery.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { targetRows } from '../servers/targets.ts';
@@ -14,7 +14,7 @@ import { fact, label, verbatim } from './inspection.ts';
 import { storeActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
-import { rowFacts, rowsOf } from './inspect-rows.ts';
+import { rowFacts, cdcRowBatchOf } from './inspect-rows.ts';
 import { definitionFacts } from './inspect-target.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
@@ -22,7 +22,7 @@ import { captureActor } from '../servers/captures.ts';
 import { RECOVERY_PD } from '../servers/members.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { gcFacts } from './inspect-servers.ts';
-import { offer } from './offer.ts';
+import { offerAction } from './offer.ts';
 import { SERVER_STATUSES } from './servers.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
@@ -80,16 +80,16 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   const store = isStore(process) ? storeActor(process).status(world.now).store.id : null;
   const name = store === null ? id : `store ${store}`;
   const actions = [
-    offer(`kill ${name}`, { do: 'kill', process: id }, run),
-    offer(`restart ${name}`, { do: 'restart', process: id }, run),
-    offer(`pause ${name}`, { do: 'pause', process: id }, run),
-    offer(`resume ${name}`, { do: 'resume', process: id }, run),
+    offerAction(`kill ${name}`, { do: 'kill', process: id }, run),
+    offerAction(`restart ${name}`, { do: 'restart', process: id }, run),
+    offerAction(`pause ${name}`, { do: 'pause', process: id }, run),
+    offerAction(`resume ${name}`, { do: 'resume', process: id }, run),
     ...(store !== null && cluster === 'upstream' ? storeActions(store, run) : []),
   ];
   if (kind === 'pd' && cluster === 'upstream')
-    actions.push(offer('make the leader of PD resign', { do: 'resignPd' }, run));
+    actions.push(offerAction('make the leader of PD resign', { do: 'resignPd' }, run));
   if (kind === 'capture' && captureActor(process).status().capture.owner)
-    actions.push(offer('make the owner resign', { do: 'resignOwner' }, run));
+    actions.push(offerAction('make the owner resign', { do: 'resignOwner' }, run));
   return {
     ref,
     title: store === null ? id : `Store ${store}`,
@@ -109,7 +109,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   // A changefeed keeps its state in etcd while it has no owner.
   const state = stateOfChangefeed(id, run.world) || 'creating';
   const lagUs = changefeedLagUs(run, id);
-  const cause = lagUs === null ? null : changefeedCause(id, lagUs, new Present(run));
+  const cause = lagUs === null ? null : changefeedCause(id, lagUs, new RunMoment(run));
   const { config, rules } = run.scenario;
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
@@ -141,7 +141,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     subtitle: ['inspect.changefeed', state, row.spans.length],
     facts,
     log: null,
-    actions: [offer('make the owner resign', { do: 'resignOwner' }, run)],
+    actions: [offerAction('make the owner resign', { do: 'resignOwner' }, run)],
   };
 }
 
@@ -186,7 +186,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   ];
   const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
-  const rows = rowsOf(message);
+  const rows = cdcRowBatchOf(message);
   if (rows !== null) facts.push(...rowFacts(rows, tablesRow(run)?.catalogue));
   for (const [name, value] of Object.entries(message)) {
     if (name === 'kind' || name === 'bytes' || value === undefined || batch !== null) continue;

@@ -28,7 +28,7 @@ export const yesOrNo = (isSo: boolean): Statement => label(isSo ? 'yes' : 'no');
 export const verbatim = (text: string | number): Statement => ['inspect.verbatim', String(text)];
 
 /** Lists what a store or Region corresponds to in the imported cluster: its real id, and how many it represents. */
-export function realFacts(
+export function importedClusterFacts(
   spec: { readonly realId?: number; readonly standsFor?: number } = {},
 ): InspectionFact[] {
   const { realId, standsFor } = spec;

@@ -1,4 +1,4 @@
-import { isDeadEnd, linkOf } from '../../model/cause.ts';
+import { blocksUntilAction, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { CaptureRow, ChangefeedRow, RegionRow } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -8,10 +8,10 @@ import { physicalMs } from '../../model/ts.ts';
 import { lateUsOf } from '../causes/changefeed.ts';
 import { causeOf, isStop } from '../causes/finding.ts';
 import { regionLateUs, spanLateUs } from '../causes/lateness.ts';
-import { ofPdItself } from '../causes/pd.ts';
-import type { Present } from '../causes/present.ts';
+import { pdObstacle } from '../causes/pd.ts';
+import type { RunMoment } from '../causes/present.ts';
 import { regionLeadership } from '../causes/region.ts';
-import { ofResolvedTs } from '../causes/resolved-ts.ts';
+import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 
 /** Flags what is late in the rows of a frame, so that the page needs no thresholds of its own. */
 
@@ -25,7 +25,7 @@ const CAUSES_MAX = 32;
 export function markRegions(
   rows: readonly RegionRow[],
   coveringCause: (row: RegionRow) => Cause | null,
-  at: Present,
+  at: RunMoment,
 ): RegionRow[] {
   const lateUs = regionLateUs(at.run.scenario);
   let explained = 0;
@@ -38,7 +38,7 @@ export function markRegions(
     if (region === undefined) return { ...row, isLate: true };
     const { leader, lost } = regionLeadership(region, at);
     if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
-    const found = leader === null ? lost : ofResolvedTs(leader, region, at);
+    const found = leader === null ? lost : resolvedTsObstacle(leader, region, at);
     return { ...row, isLate: true, cause: causeOf(found, at.world.now - at.ageUs(row.resolvedTs)) };
   });
 }
@@ -46,7 +46,7 @@ export function markRegions(
 export function markChangefeeds(
   rows: readonly ChangefeedRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: Present,
+  at: RunMoment,
 ): ChangefeedRow[] {
   return rows.map((row) => {
     const cause = waiting.get(row.id);
@@ -55,8 +55,8 @@ export function markChangefeeds(
       ...row,
       // The owner considers a DDL statement running once it is sent. Do not show it as running while it is blocked.
       ...(row.ddl !== undefined &&
-        isDeadEnd(cause) &&
-        linkOf(cause, 'via.ddl') !== undefined && {
+        blocksUntilAction(cause) &&
+        innermostChainLink(cause, 'via.ddl') !== undefined && {
           ddl: { ...row.ddl, pending: row.ddl.pending.map((each) => ({ ...each, runningUs: null })) },
         }),
       spans: row.spans.map((span) => marked(span, at.ageUs(span.checkpointTs) > lateUsOf(row.id, at))),
@@ -67,7 +67,7 @@ export function markChangefeeds(
 export function markCaptures(
   rows: readonly CaptureRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: Present,
+  at: RunMoment,
 ): CaptureRow[] {
   const lateUs = spanLateUs(at.run.scenario);
   return rows.map((row) => ({
@@ -94,8 +94,8 @@ export function markViews(streams: readonly StreamRow[], delivery: readonly Deli
   }));
 }
 
-export function pdCause(at: Present): Cause | null {
-  const found = at.isDisturbed ? ofPdItself(at) : null;
+export function pdCause(at: RunMoment): Cause | null {
+  const found = at.isDisturbed ? pdObstacle(at) : null;
   return isStop(found) ? causeOf(found, at.world.now) : null;
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { samePlain } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import { describe as inWords } from '../../model/describe.ts';
-import { engineAt, engineOf, FIRST_LIGHT, SHORT } from '../testing.ts';
+import { engineAt, engineOf, FIRST_LIGHT, SHORT_STORY } from '../testing.ts';
 
 const MS = 1_000;
 const S = 1_000_000;
@@ -52,9 +52,9 @@ test('the frame has every part, within 64 kB, and flights are inside their time'
 });
 
 test('series, marks and captions follow the run', () => {
-  const fresh = engineOf(SHORT);
+  const fresh = engineOf(SHORT_STORY);
   expect(fresh.caption()).toEqual({ caption: 'Welcome.', tryNext: '' });
-  const engine = engineAt(SHORT, 3 * S);
+  const engine = engineAt(SHORT_STORY, 3 * S);
   const { t, values, marks } = engine.series(0, 3 * S, 15);
   expect(t.length).toBe(15);
   const measured = (id: keyof typeof values): number[] =>
@@ -82,7 +82,7 @@ test('series, marks and captions follow the run', () => {
 });
 
 test('the log is pulled by window and filter, newest last', () => {
-  const engine = engineAt(SHORT, 3 * S);
+  const engine = engineAt(SHORT_STORY, 3 * S);
   const all = { before: 3 * S, limit: 50, kinds: null, region: null, process: null, text: '' };
   const newest = engine.trace(all);
   expect(newest.matched).toBe(engine.traceLength);

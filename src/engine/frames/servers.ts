@@ -42,7 +42,7 @@ export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
 };
 
 /** Returns the files of all servers, in one folder per server. Every path is made safe here. */
-export function writtenIn(world: World): readonly WrittenFile[] {
+export function writtenFilesIn(world: World): readonly WrittenFile[] {
   return [...world.allProcesses()].flatMap((process) =>
     (SERVER_STATUSES[process.kind].files?.(process) ?? []).map(({ path, text }) => ({
       path: safePath(`${process.id}/${path}`),

@@ -3,7 +3,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import { rangeContains } from '../../model/region.ts';
 import { balanceOf, shortSql, type ReadableChange } from '../../model/short-sql.ts';
-import type { SentLine, SorterRow, SorterView } from '../../model/sorter-view.ts';
+import type { SentCommit, SorterRow, SorterView } from '../../model/sorter-view.ts';
 import { readableValue } from '../../model/table-row.ts';
 import { maxTs, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
@@ -211,7 +211,7 @@ function sentOf(
   table: Table,
   isHeld: boolean,
   textOf: (change: Change) => string,
-): SentLine[] {
+): SentCommit[] {
   const isLeaving = ({ ts, state }: Change) =>
     ts > table.checkpoint && ts <= table.gateTs && !(isHeld && state === 'waiting');
   const hasLeft = (change: Change) =>

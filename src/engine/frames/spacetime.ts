@@ -4,10 +4,10 @@ import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage, SpaceTimeNote } from '
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
-import type { Delivery, Item } from '../../sim/item.ts';
-import { isLoss, type Prospect } from '../../sim/prospects.ts';
+import type { Delivery, QueueItem } from '../../sim/item.ts';
+import { isLoss, type DeliveryForecast } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
-import { familyOf, labelOf, partFor, regionOf, shapeOf } from '../servers/flights.ts';
+import { familyOf, labelOf, batchPartFor, regionOf, shapeOf } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 
 /** The most items in a space-time diagram. More would be unreadable, and slow to send to the page. */
@@ -78,7 +78,8 @@ export function spaceTimeOf(
     if (NOTABLE.has(record.event.kind)) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
-  const note = (item: Item, prospect: Prospect) => items.push(itemOf(item, run.world, prospect, view));
+  const note = (item: QueueItem, prospect: DeliveryForecast) =>
+    items.push(itemOf(item, run.world, prospect, view));
   while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNext(run, note));
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
@@ -99,7 +100,7 @@ export function spaceTimeOf(
 }
 
 /** Takes one step of a run, and passes the queue item that it handled, if any, to `note`. False once the run has ended. */
-export function handleNext(run: Run, note: (item: Item, prospect: Prospect) => void): boolean {
+export function handleNext(run: Run, note: (item: QueueItem, prospect: DeliveryForecast) => void): boolean {
   const { world } = run;
   const next = world.nextAt === run.nextAt ? world.nextItem() : null;
   const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
@@ -110,7 +111,7 @@ export function handleNext(run: Run, note: (item: Item, prospect: Prospect) => v
   return true;
 }
 
-function itemOf(item: Item, world: World, prospect: Prospect, view: MessageView): SpaceTimeItem {
+function itemOf(item: QueueItem, world: World, prospect: DeliveryForecast, view: MessageView): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
@@ -130,11 +131,11 @@ function itemOf(item: Item, world: World, prospect: Prospect, view: MessageView)
 function messageOf(
   flight: Delivery,
   world: World,
-  prospect: Prospect,
+  prospect: DeliveryForecast,
   { region, contentOf }: MessageView,
 ): SpaceTimeMessage {
   const { seq, cause, from, to, sentAt, dueAt } = flight;
-  const message = partFor(flight.message, region);
+  const message = batchPartFor(flight.message, region);
   return {
     seq,
     cause,

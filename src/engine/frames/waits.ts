@@ -4,7 +4,7 @@ import { decodeRawKey } from '../../model/key.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs } from '../../model/ts.ts';
-import type { RoundRow, TimerRow } from '../../model/waits.ts';
+import type { QuorumRoundRow, TimerRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
@@ -21,7 +21,7 @@ import { isStore, storeActor } from '../servers/stores.ts';
 export function waitRows(
   run: Run,
   regions: readonly RegionRow[],
-): { timers: TimerRow[]; rounds: RoundRow[] } {
+): { timers: TimerRow[]; rounds: QuorumRoundRow[] } {
   const { world } = run;
   const stores = [...world.allProcesses()].filter(isStore);
   const actors = new Map<StoreId, StoreActor>(stores.map(storeActor).map((actor) => [actor.storeId, actor]));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../../../tests/goldens.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { Run } from '../run/run.ts';
-import { Watch } from '../run/watch.ts';
+import { RunMonitors } from '../run/watch.ts';
 import { buildWorld } from '../servers/build.ts';
 import { storyOf } from '../testing.ts';
 
@@ -12,7 +12,7 @@ test.each(THOROUGH)('%s has its fingerprint, even when it goes on in clones', (i
   const untilUs = GOLDEN_MS * US_PER_MS;
   const built = buildWorld(scenario);
   if (!built.ok) throw new Error(built.error);
-  let run = new Run(scenario, built.value, new Watch(scenario, false));
+  let run = new Run(scenario, built.value, new RunMonitors(scenario, false));
   for (const stop of [0.1, 0.4, 0.9]) {
     run.advance(Math.floor(untilUs * stop), Infinity);
     const copy = run.clone();

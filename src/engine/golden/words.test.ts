@@ -8,7 +8,7 @@ let words = 0;
 // Make every statement format to a different text on each call.
 vi.mock(import('../../model/words/statement.ts'), async (original) => {
   const other = () => `other words ${words++}`;
-  return { ...(await original()), put: other, putChain: other };
+  return { ...(await original()), formatStatement: other, formatCauseChain: other };
 });
 
 /** These stories together have refusals, violations, faults, transactions and a changefeed. */

@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import type { GraphCodec } from '../../base/graph-codec.ts';
-import type { Records } from '../../base/record-list.ts';
-import type { Packed } from '../../base/pack.ts';
-import { Packer, unpack } from '../../base/pack.ts';
+import type { RecordStorage } from '../../base/record-list.ts';
+import type { PackedDelta } from '../../base/pack.ts';
+import { DeltaPacker, unpack } from '../../base/pack.ts';
 import { ScratchBuffer } from '../../base/scratch-buffer.ts';
 import type { Sections } from '../../base/sections.ts';
 import { NO_SECTIONS, oneSection } from '../../base/sections.ts';
@@ -38,7 +38,7 @@ interface Block {
   readonly first: number;
   /** The block that this one is a delta from, since the records of one run are alike; null if it is stored in full. */
   readonly base: Block | null;
-  readonly packed: Packed;
+  readonly packed: PackedDelta;
   /** The terms of the block's entries, kept unpacked because a log often asks for nothing else. A single number if all terms are equal. */
   readonly terms: number | Uint8Array | Int32Array;
 }
@@ -55,7 +55,7 @@ interface Unpacked {
  * three peers have the same ones, and their data waits in sorters. A replay reads only the newest of a keyframe's, so they are unpacked on
  * demand.
  */
-export class KeptRecords implements Records {
+export class KeyframeRecords implements RecordStorage {
   private readonly blocks: Block[] = [];
   private readonly unpacked = new Map<Block, Unpacked>();
   /** A cache of record objects, indexed by id modulo its size. */
@@ -65,7 +65,7 @@ export class KeptRecords implements Records {
   private count = 0;
   private packedBytes = 0;
   private codec: GraphCodec | null = null;
-  private readonly packer = new Packer();
+  private readonly packer = new DeltaPacker();
 
   /** Sets the codec for records, which is the one that encodes the keyframes. */
   writtenBy(codec: GraphCodec): void {
@@ -190,7 +190,7 @@ abstract class Kept<T extends object = object> {
   private read: T | null = null;
 
   constructor(
-    readonly keeper: KeptRecords,
+    readonly keeper: KeyframeRecords,
     readonly id: number,
   ) {}
 

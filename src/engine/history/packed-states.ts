@@ -1,5 +1,5 @@
-import type { Packed } from '../../base/pack.ts';
-import { Packer, unpack } from '../../base/pack.ts';
+import type { PackedDelta } from '../../base/pack.ts';
+import { DeltaPacker, unpack } from '../../base/pack.ts';
 import { ScratchBuffer } from '../../base/scratch-buffer.ts';
 import type { Sections } from '../../base/sections.ts';
 import { NO_SECTIONS } from '../../base/sections.ts';
@@ -17,7 +17,7 @@ export interface PackedState<About> {
   readonly about: About;
   /** The state that this one is a delta from; null if it is stored in full. */
   base: PackedState<About> | null;
-  packed: Packed;
+  packed: PackedDelta;
   /** The state's index in its group. It does not change when other states are dropped. */
   readonly place: number;
 }
@@ -38,7 +38,7 @@ export class PackedStates<About> {
   /** An LRU cache of the unpacked states that are stored in full; the most recently used is last. */
   private readonly wholes = new Map<PackedState<About>, Sections>();
   private readonly room = new ScratchBuffer();
-  private readonly packer = new Packer();
+  private readonly packer = new DeltaPacker();
 
   /** `wholesMax` is how many of the states that are stored in full stay unpacked. Every delta needs one of them. */
   constructor(private readonly wholesMax: number) {}

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { UNJUDGED } from '../analysis/findings.ts';
+import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
 import { Keyframes } from './keyframes.ts';
 import { ReplayCheck } from './replay-check.ts';
 import { ReplaySelfTest } from './replay-self-test.ts';
-import type { Run, Witness } from '../run/run.ts';
+import type { Run, RunChecker } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { FIRST_LIGHT } from '../testing.ts';
 
 const KEYFRAMES = 6;
-const SILENT: Witness = {
+const SILENT: RunChecker = {
   observe: () => [],
   sample: () => {},
-  standing: () => UNJUDGED,
+  standing: () => NO_CHECK_RESULTS,
 };
 
 function started(): Run {

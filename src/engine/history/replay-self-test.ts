@@ -2,7 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { Keyframes } from './keyframes.ts';
 import type { ReplayCheck } from './replay-check.ts';
-import type { Run, Witness } from '../run/run.ts';
+import type { Run, RunChecker } from '../run/run.ts';
 
 /** The number of keyframes between two self-tests. A self-test takes about as long as one keyframe. */
 const EVERY = 64;
@@ -23,7 +23,7 @@ export class ReplaySelfTest {
   constructor(private readonly every = EVERY) {}
 
   /** Call after a keyframe of the run `now` was saved. Runs a self-test if one is due. */
-  onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: Witness): void {
+  onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: RunChecker): void {
     if (++this.kept % this.every !== 0 || keyframes.count < 2) return;
     const run = keyframes.beforeNewest(this.run, now.scenario);
     this.run = run;

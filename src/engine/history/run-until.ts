@@ -2,24 +2,24 @@ import type { RunCondition } from '../../model/condition.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
-import { concerns, involves, says } from './trace-store.ts';
-import type { Describe } from './trace-store.ts';
+import { concernsRegion, involvesProcess, eventHasText } from './trace-store.ts';
+import type { DescribeEvent } from './trace-store.ts';
 import type { Lags } from '../run/watch.ts';
 
 /** Detects the record or sample at which the condition of `runUntil` becomes true. */
-export class Waiting {
+export class ConditionWatcher {
   /** A description of what made the condition true; null until then. */
   met: string | null = null;
   private readonly condition: RunCondition;
   private readonly words: string;
-  private readonly describe: Describe;
+  private readonly describe: DescribeEvent;
 
   private readonly run: Run;
   /** How many captions had appeared when the wait began. */
   private readonly told: number;
 
   /** `run` must process each record before `onRecord` gets it. */
-  constructor(condition: RunCondition, run: Run, describe: Describe) {
+  constructor(condition: RunCondition, run: Run, describe: DescribeEvent) {
     this.describe = describe;
     this.condition = condition;
     this.run = run;
@@ -73,11 +73,11 @@ export class Waiting {
           event.latencyUs > condition.aboveMs * US_PER_MS
         );
       case 'log':
-        return says(event, this.words, this.describe);
+        return eventHasText(event, this.words, this.describe);
       case 'thing':
         return (
-          (condition.region !== null && concerns(event, condition.region)) ||
-          (condition.process !== null && involves(record, condition.process))
+          (condition.region !== null && concernsRegion(event, condition.region)) ||
+          (condition.process !== null && involvesProcess(record, condition.process))
         );
     }
   }

@@ -6,9 +6,9 @@ import type { TraceFilter, TraceWindow } from '../api.ts';
 export const RECORDS_KEPT_MAX = 8_000;
 
 /** Formats an event as a line of English. */
-export type Describe = (event: TraceEvent) => string;
+export type DescribeEvent = (event: TraceEvent) => string;
 
-export type Search = TraceFilter & { readonly describe?: Describe | undefined };
+export type TraceSearch = TraceFilter & { readonly describe?: DescribeEvent | undefined };
 
 /** A ring buffer of the newest trace records, indexed by ordinal. */
 export class TraceStore {
@@ -59,7 +59,7 @@ export class TraceStore {
   }
 
   /** Returns the newest `limit` matching records before `endOrdinal` and at or before `filter.before`, oldest first. */
-  window(filter: Search, endOrdinal: number): TraceWindow {
+  window(filter: TraceSearch, endOrdinal: number): TraceWindow {
     const newestFirst: TraceRecord[] = [];
     const kinds = filter.kinds === null ? null : new Set(filter.kinds);
     const text = filter.text.trim().toLowerCase();
@@ -68,13 +68,13 @@ export class TraceStore {
       const record = this.ring[this.slotOf(n)] as TraceRecord;
       if (record.at < (filter.since ?? 0)) break;
       if (kinds !== null && !kinds.has(record.event.kind)) continue;
-      if (filter.region !== null && !concerns(record.event, filter.region)) continue;
-      if (filter.process !== null && !involves(record, filter.process)) continue;
+      if (filter.region !== null && !concernsRegion(record.event, filter.region)) continue;
+      if (filter.process !== null && !involvesProcess(record, filter.process)) continue;
       if (text === '' && newestFirst.length >= filter.limit) {
         matched++;
         continue;
       }
-      if (text !== '' && !says(record.event, text, filter.describe)) continue;
+      if (text !== '' && !eventHasText(record.event, text, filter.describe)) continue;
       matched++;
       if (newestFirst.length < filter.limit) newestFirst.push(record);
     }
@@ -104,11 +104,11 @@ export class TraceStore {
 }
 
 /** True if `text`, which must be lower case, occurs in the event's kind or in its English line. */
-export function says(event: TraceEvent, text: string, describe?: Describe): boolean {
+export function eventHasText(event: TraceEvent, text: string, describe?: DescribeEvent): boolean {
   return event.kind.includes(text) || describe?.(event).toLowerCase().includes(text) === true;
 }
 
-export function concerns(event: TraceEvent, region: number): boolean {
+export function concernsRegion(event: TraceEvent, region: number): boolean {
   return (
     ('region' in event && event.region === region) ||
     ('regions' in event && event.regions.includes(region)) ||
@@ -118,7 +118,7 @@ export function concerns(event: TraceEvent, region: number): boolean {
   );
 }
 
-export function involves({ by, event }: TraceRecord, process: string): boolean {
+export function involvesProcess({ by, event }: TraceRecord, process: string): boolean {
   return (
     by === process ||
     ('process' in event && event.process === process) ||

@@ -1,12 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { AssertionError } from '../../base/assert.ts';
 import { EngineCore } from '../core.ts';
-import { bare } from '../outcome/testing.ts';
+import { storyWithoutCommands } from '../outcome/testing.ts';
 import { doHuntJob } from './job.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-function noticedIn(scenario = bare('first-light', 1)) {
+function noticedIn(scenario = storyWithoutCommands('first-light', 1)) {
   const played = doHuntJob({
     scenario,
     goal: { on: 'violation' },

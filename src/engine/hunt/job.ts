@@ -4,14 +4,14 @@ import type { Finding, HuntAnswer, HuntJob } from '../../hunt/job.ts';
 import { GOAL_MET } from '../../hunt/job.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import { firstMarksOf } from '../sweep/marks.ts';
 import { RarePaths } from '../sweep/rare-paths.ts';
-import { refusedIn, replayable, withRecoveryChecks } from '../sweep/replayable.ts';
+import { refusedIndexesIn, replayableFailure, withRecoveryChecks } from '../sweep/replayable.ts';
 import { actionCounts, runTrial } from '../sweep/trial.ts';
 import { CHECKS } from '../../checks/index.ts';
 
@@ -127,9 +127,15 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntAnswer {
   const link =
     finding === null
       ? { scenario, print: engine.print(0), events: 0 }
-      : replayable(cut(scenario, finding), engine, finding.at);
+      : replayableFailure(cut(scenario, finding), engine, finding.at);
   return ok({
-    ...{ ...link, finding, control: null, events: engine.events + link.events, refused: refusedIn(engine) },
+    ...{
+      ...link,
+      finding,
+      control: null,
+      events: engine.events + link.events,
+      refused: refusedIndexesIn(engine),
+    },
     ...{ actions: actionCounts(engine), paths: paths.tally, marks: [...marks.values()] },
     isJudged: finding !== null || !(engine.state === 'full' || engine.owesRecovery),
   });
@@ -150,7 +156,7 @@ function findingOf(engine: Engine, { goal }: HuntJob): Finding | null {
   const [violation] = engine.violations;
   if (violation === undefined) return null;
   const { check, says, at } = violation;
-  return { check, says, words: put(says, english), at, seenAt: engine.at };
+  return { check, says, words: formatStatement(says, english), at, seenAt: engine.at };
 }
 
 /** Plays a run to its end, or until it has recovered after `expectRecovery`. The long wait at the end is needed only to detect a hang. */

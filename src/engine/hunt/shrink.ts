@@ -3,14 +3,14 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Failure } from '../sweep/trial.ts';
 import { doHuntJob } from './job.ts';
 
-export interface Shrunk {
+export interface ShrinkResult {
   readonly scenario: ScenarioDoc;
   readonly failure: Failure;
   readonly tries: number;
 }
 
 /** Shrinks a trial's failing scenario on this thread, as a hunt does with its workers. */
-export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): Shrunk {
+export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): ShrinkResult {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
   const first = doHuntJob({ ...judged, scenario, nemesis: false });
   if (!first.ok || first.value.finding?.check !== failure.id) return { scenario, failure, tries: 1 };

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 const FOUR = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 const REUSE = ['1s deleteStore store=1', '3s addStore az=az-1 addressOf=1'];
 
 describe('a new store at an old address', () => {
   test('tidb#21584: a client with an old route is told StoreNotMatch once, and finds the Region', () => {
-    const { all, first, report } = replay({
+    const { all, first, report } = replayIncident({
       seconds: 5,
       cluster: FOUR,
       script: ['0.8s put key=k value=1', ...REUSE, '4s put key=k value=2'],
@@ -20,7 +20,7 @@ describe('a new store at an old address', () => {
   });
 
   test('a client notices at once when the new store is down too', () => {
-    const { first } = replay({
+    const { first } = replayIncident({
       seconds: 5,
       cluster: FOUR,
       script: ['0.8s put key=k value=1', ...REUSE, '3.5s kill process=store-5', '4s put key=k value=2'],
@@ -30,7 +30,7 @@ describe('a new store at an old address', () => {
   });
 
   test('tiflow#12162: the changefeed follows a Region to the third store at one address', () => {
-    const { all, report } = replay({
+    const { all, report } = replayIncident({
       seconds: 9,
       cluster: {
         ...FOUR,
@@ -55,7 +55,7 @@ describe('a new store at an old address', () => {
 
   describe('a capture may keep asking for the former store while PD names it as the leader', () => {
     const refusals = (script: readonly string[]) => {
-      const { all, engine } = replay({
+      const { all, engine } = replayIncident({
         seconds: 9,
         cluster: { captures: [{ az: 'az-2' }], recovery: { az: 'az-3' }, changefeeds: [{ id: 'cf-1' }] },
         script: [
@@ -88,6 +88,8 @@ describe('a new store at an old address', () => {
     ['addStore az=az-1 addressOf=9', '"no.store",9'],
     ['restart process=store-1', 'no.disk'],
   ])('%s is refused afterwards', (action, reason) => {
-    expect(() => replay({ seconds: 4, cluster: FOUR, script: [...REUSE, `3.5s ${action}`] })).toThrow(reason);
+    expect(() => replayIncident({ seconds: 4, cluster: FOUR, script: [...REUSE, `3.5s ${action}`] })).toThrow(
+      reason,
+    );
   });
 });

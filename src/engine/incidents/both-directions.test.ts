@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 const CHANGEFEED = { id: 'cf-1', bdrMode: true };
 const CLUSTER = {
@@ -20,7 +20,7 @@ const HERE = {
 const THERE = { ...HERE, id: 'there', cluster: 'recovery', firstAccount: 4, balance: 70 };
 
 const bdr = ({ cluster, ...incident }: Partial<Incident>) =>
-  replay({
+  replayIncident({
     seconds: 9,
     script: [],
     workload: [HERE, THERE],

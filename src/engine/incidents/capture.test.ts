@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Incident } from './testing.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
 const CAPTURED = {
   splitKeys: ['i', 'q'],
@@ -10,7 +10,11 @@ const CAPTURED = {
 };
 
 const captured = ({ cluster, ...incident }: Incident) =>
-  replay({ workload: [{ ...WRITERS, endAtUs: '6s' }], ...incident, cluster: { ...CAPTURED, ...cluster } });
+  replayIncident({
+    workload: [{ ...WRITERS, endAtUs: '6s' }],
+    ...incident,
+    cluster: { ...CAPTURED, ...cluster },
+  });
 
 const EVERYBODY = ['store-1', 'store-2', 'store-3', 'capture-a', 'capture-b'];
 

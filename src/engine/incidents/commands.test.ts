@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { variantOf } from '../recovery/testing.ts';
-import { engineAt, told } from '../testing.ts';
-import { replay } from './testing.ts';
+import { engineAt, refusalText } from '../testing.ts';
+import { replayIncident } from './testing.ts';
 
 const CLUSTER = {
   splitKeys: ['t3_r0', 't998_r0'],
@@ -28,7 +28,7 @@ const OTHER = 'sink=mysql://root@mysql-2:3306/';
 /** Replicates two tables into MySQL on production timers. `capture-a` is the owner. The load ends 20 s before the run does. */
 function playFor(seconds: number, script: readonly string[]) {
   const workload = loadUntil(seconds - 20);
-  const run = replay({ seconds, realClocks: true, cluster: CLUSTER, workload, script });
+  const run = replayIncident({ seconds, realClocks: true, cluster: CLUSTER, workload, script });
   expect(run.engine.violations).toEqual([]);
   const states = run.report.outcome.delivery.map(({ id, state }) => `${id} ${state}`);
   return { ...run, states };
@@ -101,7 +101,7 @@ describe('an order outlasts its owner', () => {
   test('an order that still waits for its turn at the end is named', () => {
     // The run ends after the owner's next tick, and before the order is next checked.
     const script = [`9.96s ${PAUSE}`, `9.96s ${RESUME}`];
-    const { report, first } = replay({ seconds: 10.05, realClocks: true, cluster: CLUSTER, script });
+    const { report, first } = replayIncident({ seconds: 10.05, realClocks: true, cluster: CLUSTER, script });
     expect(first('changefeed.state-changed', 9).state).toBe('stopped');
     expect(report.outcome.notCarriedOut).toMatchObject([{ command: 1, state: 'waiting' }]);
   });
@@ -109,7 +109,7 @@ describe('an order outlasts its owner', () => {
   test('a paused changefeed has no span to move', () => {
     const { engine } = briefly(`10s ${PAUSE}`);
     const refusal = engine.impossible({ do: 'moveSpan', changefeed: 'cf-1', key: 't1_r0', to: 'capture-b' });
-    expect(told(refusal)).toBe('cf-1 has no spans while it is stopped');
+    expect(refusalText(refusal)).toBe('cf-1 has no spans while it is stopped');
   });
 });
 
@@ -172,7 +172,7 @@ describe('tiflow#6042: a drained capture stays drained', () => {
   test('the owner is refused, and a document that drains it runs with a warning', () => {
     const { engine, report } = briefly('15s drainCapture process=capture-a');
     const why = 'TiCDC cannot drain the owner: let capture-a resign first';
-    expect(told(engine.impossible({ do: 'drainCapture', process: 'capture-a' }))).toBe(why);
+    expect(refusalText(engine.impossible({ do: 'drainCapture', process: 'capture-a' }))).toBe(why);
     expect(report.warnings).toEqual([
       `at=15s drainCapture process=capture-a would be refused as a new action: ${why}`,
     ]);
@@ -240,7 +240,7 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
 
     const cluster = { ...CLUSTER, changefeeds: [{ ...CLUSTER.changefeeds[0], filter: ['bank.accounts'] }] };
     const script = [`5s ddl op=addColumn ${FEE} default=0`, ...filtered(10, 'bank.*')];
-    expect(replay({ seconds: 20, realClocks: true, cluster, script }).report.damage).toEqual([]);
+    expect(replayIncident({ seconds: 20, realClocks: true, cluster, script }).report.damage).toEqual([]);
   });
 
   test('until an operator goes back before it', () => {
@@ -258,7 +258,13 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
       changefeeds: [{ id: 'cf-1', startKey: 't1_r0' }],
     };
     const script = [`15s ${PAUSE}`, `16s ddl op=addColumn ${FEE} default=0`, SKIP];
-    const { report } = replay({ seconds: 30, realClocks: true, cluster, workload: loadUntil(10), script });
+    const { report } = replayIncident({
+      seconds: 30,
+      realClocks: true,
+      cluster,
+      workload: loadUntil(10),
+      script,
+    });
     expect(report.downstream).toMatchObject({ equal: false, stale: 0, wrongTables: ['bank.journal'] });
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
 /** Zone 1 has PD's leader, the Region's leader and the owner. The client is in zone 2. All is on production timers. */
 function played(seconds: number, ...script: string[]) {
@@ -10,7 +10,7 @@ function played(seconds: number, ...script: string[]) {
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }],
   };
-  return replay({ seconds, realClocks: true, cluster, workload: [WRITERS], script });
+  return replayIncident({ seconds, realClocks: true, cluster, workload: [WRITERS], script });
 }
 
 const cut = (fromMs: number, toMs: number, what = 'partition-az az=az-1') => [
@@ -56,8 +56,8 @@ test.each([
     `${5_000 + ms}ms heal id=${id}`,
   ]);
   const isReplacedAfter = (s: number) =>
-    replay({ seconds: 5 + s, realClocks: true, cluster: THREE_PDS, script }).engine.frame().etcd?.process !==
-    'pd-1';
+    replayIncident({ seconds: 5 + s, realClocks: true, cluster: THREE_PDS, script }).engine.frame().etcd
+      ?.process !== 'pd-1';
   expect((range ?? [2.5, 20]).map(isReplacedAfter)).toEqual([false, range !== null]);
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const TIDB = 'tidb://tidb-1:4000/';
 const INDEX = '1s ddl op=addIndex table=journal column=amount';
@@ -15,7 +15,7 @@ function played(
   writes = true,
   limits: object = {},
 ) {
-  const run = replay({
+  const run = replayIncident({
     ...{ seconds, script, set, limits },
     cluster: {
       ...{ splitKeys: ['t3_r0', 't998_r0'], captures: [{ az: 'az-1' }, { az: 'az-2' }] },

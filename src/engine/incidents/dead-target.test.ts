@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { Played, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
 
 /** Plays a light bank workload on one capture, whose changefeed gives up after eight seconds of errors. */
 function played(
@@ -8,17 +8,17 @@ function played(
   commands: readonly string[],
   untilS: number,
   more: readonly string[] = [],
-): Played {
+): PlayedRun {
   const set = [
     ...['cluster.captures=[{"az":"az-1"}]', `cluster.changefeeds[0].sink=${sink}`, 'untilUs=100s'],
     ...['workload[0].threads=1', 'workload[0].thinkUs=300ms', 'workload[0].endAtUs=3s'],
     'config.ticdc.changefeedErrorStuckUs=8s',
     ...more,
   ];
-  return new Played(variantOf('mq-consumer', commands, set), untilS);
+  return new PlayedRun(variantOf('mq-consumer', commands, set), untilS);
 }
 
-const statesOf = (run: Played) => run.all('changefeed.state-changed').map(({ state }) => state);
+const statesOf = (run: PlayedRun) => run.all('changefeed.state-changed').map(({ state }) => state);
 
 test.each([
   ['kafka-1', 'kafka://kafka-1/bank?protocol=canal-json'],
@@ -79,7 +79,7 @@ test('a row that exceeds max-message-bytes fails the changefeed in the end (tifl
 });
 
 test('no alert of TiCDC 8.5 fires while the queue of alerts-fire is down', () => {
-  const run = new Played(variantOf('alerts-fire', null), 9.9);
+  const run = new PlayedRun(variantOf('alerts-fire', null), 9.9);
   const status = run.engine.scrape().samples.filter(({ name }) => name === 'ticdc_owner_status');
   expect(status.map(({ labels, value }) => [labels['changefeed'], value])).toContainEqual(['cf-queue', 6]);
   expect(run.engine.frame().alerts).toEqual([]);

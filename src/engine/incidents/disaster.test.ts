@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 test('a disaster takes the upstream stores and PD in the downstream cluster’s zone too, but no capture there', () => {
-  const { engine, all } = replay({
+  const { engine, all } = replayIncident({
     seconds: 2,
     cluster: {
       azs: [{ id: 'az-1', name: 'az-1' }],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 test('an eviction hands no leader to a store that has just died (pd#3690)', () => {
-  const { leaders } = replay({
+  const { leaders } = replayIncident({
     seconds: 14,
     realClocks: true,
     cluster: { splitKeys: ['f', 'k', 'p', 'u'], regions: Array(5).fill({ voters: [1, 2, 3], leader: 1 }) },

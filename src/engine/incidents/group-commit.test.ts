@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const BANK = {
   kind: 'bank',
@@ -14,7 +14,7 @@ const FSYNC_MS = 250;
 
 /** The median lag of changefeeds into one server with a slow disk. */
 function lagMs(process: string, sinks: readonly string[]): number {
-  const { engine, report } = replay({
+  const { engine, report } = replayIncident({
     seconds: 9,
     cluster: {
       captures: [{ az: 'az-2' }],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 const EAGER_GC = ['pd.gcLifeTimeUs=1s', 'pd.gcRunIntervalUs=500ms', 'store.gcPollUs=500ms'];
 const BANK = { kind: 'bank', id: 'writer', threads: 1, sumPercent: 0, thinkUs: '50ms', endAtUs: 0 };
@@ -18,7 +18,7 @@ describe('a transaction that outlives the GC life time', () => {
       endAtUs: '1.1s',
       thinkUs: '100ms',
     };
-    const played = replay({
+    const played = replayIncident({
       seconds: 10,
       cluster: { clients: 2, ...cluster },
       workload: [BANK, reader],
@@ -83,7 +83,7 @@ describe('a transaction that outlives the GC life time', () => {
 });
 
 test('a span that is being prepared may subscribe from below the safe point, and nothing is missing', () => {
-  const { all, report, engine } = replay({
+  const { all, report, engine } = replayIncident({
     seconds: 12,
     cluster: {
       captures: [{ az: 'az-1' }, { az: 'az-2' }],
@@ -105,7 +105,7 @@ test('a span that is being prepared may subscribe from below the safe point, and
 
 describe('with hybrid clocks a resolved ts holds', () => {
   const run = (script: readonly string[], workload: readonly object[] = [], set: readonly string[] = []) => {
-    const played = replay({
+    const played = replayIncident({
       seconds: script.length === 0 ? 2 : 9,
       cluster: {
         splitKeys: ['m'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { told } from '../testing.ts';
+import { refusalText } from '../testing.ts';
 import type { Incident } from './testing.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
 /** The workload of these tests. They run on production timers, so the next Region heartbeat is a minute away. */
 
@@ -13,7 +13,7 @@ const CLUSTER = {
 };
 
 function afterRestart(script: readonly string[], incident: Partial<Incident> = {}) {
-  return replay({
+  return replayIncident({
     seconds: 12,
     realClocks: true,
     cluster: CLUSTER,
@@ -51,7 +51,7 @@ describe('a single PD that has restarted', () => {
 
   test('says that it has not heard from a leader, not that there is none', () => {
     const { engine } = afterRestart(['6s fault id=f fault=cut-link from=store-1 to=pd-1']);
-    expect(told(engine.impossible({ do: 'splitRegion', region: 1, key: 'c' }))).toBe(
+    expect(refusalText(engine.impossible({ do: 'splitRegion', region: 1, key: 'c' }))).toBe(
       'PD has not heard from a leader of Region 1',
     );
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
-import { told } from '../testing.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { refusalText } from '../testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
 const stores = (...zones: number[]) => ({ stores: zones.map((n) => ({ az: `az-${n}` })) });
 const regions = (count: number) => ({
@@ -13,7 +13,7 @@ const ETCD_APART = { ...THREE_PDS, etcd: { az: 'az-1' } };
 
 describe('the leader of PD', () => {
   test('pd#9981: gives up when it cannot save the bound of its timestamps', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 8,
       cluster: ETCD_APART,
       script: ['2s fault id=f fault=stall-disk process=etcd-1'],
@@ -24,7 +24,7 @@ describe('the leader of PD', () => {
   });
 
   test('pd#10671: is replaced when its disk hangs', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 12,
       cluster: THREE_PDS,
       script: ['2s fault id=f fault=stall-disk process=pd-leader'],
@@ -34,13 +34,13 @@ describe('the leader of PD', () => {
 
   test('tiflow#9229: is replaced when it is cut from the other members', () => {
     const script = [2, 3].map((n) => `2s fault id=f${n} fault=cut-link from=pd-leader to=pd-${n}`);
-    const run = replay({ seconds: 8, cluster: THREE_PDS, script });
+    const run = replayIncident({ seconds: 8, cluster: THREE_PDS, script });
     expect(run.first('pd.stepped-down', 2).pd).toBe('pd-1');
     expect(run.first('tso.granted', 7).pd).not.toBe('pd-1');
   });
 
   test('pd#6768: stays in the future after its clock was there, and so does the next', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 7,
       cluster: THREE_PDS,
       script: [
@@ -59,7 +59,7 @@ describe('the leader of PD', () => {
     const late = [2, 3].map(
       (n) => `2s fault id=f${n} fault=slow-link from=store-3 to=pd-${n} ways=one addUs=2s`,
     );
-    const run = replay({
+    const run = replayIncident({
       seconds: 8,
       cluster: { ...THREE_PDS, ...regions(42) },
       set: [BALANCES],
@@ -70,7 +70,7 @@ describe('the leader of PD', () => {
   });
 
   test('without one, a put fails as soon as its store has no timestamp left', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 4,
       workload: [{ ...WRITERS, thinkUs: '5ms' }],
       script: ['1s kill process=pd-1'],
@@ -87,12 +87,12 @@ describe('a fault that cannot act', () => {
     ['cut-link', { from: 'pd-1', to: 'pd-2' }, 'etcd-1'],
     ['lying-disk', { process: 'pd-1' }, 'store-1'],
   ])('is refused with what would: %s %o', (fault, params, instead) => {
-    const { engine } = replay({ seconds: 1, cluster: ETCD_APART, script: [] });
-    expect(told(engine.impossible({ do: 'fault', id: 'f', fault, with: params }))).toContain(instead);
+    const { engine } = replayIncident({ seconds: 1, cluster: ETCD_APART, script: [] });
+    expect(refusalText(engine.impossible({ do: 'fault', id: 'f', fault, with: params }))).toContain(instead);
   });
 
   test('replays from a saved document, with a warning', () => {
-    const run = replay({ seconds: 2, script: ['1s fault id=f fault=stall-disk process=client-1'] });
+    const run = replayIncident({ seconds: 2, script: ['1s fault id=f fault=stall-disk process=client-1'] });
     expect(run.report.warnings).toEqual([expect.stringContaining('changed nothing')]);
   });
 });
@@ -104,7 +104,7 @@ describe('scheduling', () => {
       `5s heal id=f${n}`,
     ]);
     const back = (...more: string[]) =>
-      replay({ seconds: 9, cluster: regions(36), set: [BALANCES], script: [...cuts, ...more] })
+      replayIncident({ seconds: 9, cluster: regions(36), set: [BALANCES], script: [...cuts, ...more] })
         .leaders(5)
         .filter(({ store }) => store === 1);
     expect(back()).not.toEqual([]);
@@ -112,7 +112,7 @@ describe('scheduling', () => {
   });
 
   test('stores whose leaders differ by ten or fewer are left alone', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 8,
       cluster: regions(9),
       set: [BALANCES],
@@ -124,7 +124,7 @@ describe('scheduling', () => {
 
   test('pd#3117: a dead voter stays while its replacement has no data', () => {
     const cuts = [1, 2].map((n) => `1s fault id=f${n} fault=cut-link from=store-${n} to=store-4`);
-    const run = replay({
+    const run = replayIncident({
       seconds: 14,
       cluster: stores(1, 2, 3, 3),
       set: [REPAIRS, 'pd.operatorTimeoutUs=300ms'],
@@ -135,7 +135,7 @@ describe('scheduling', () => {
   });
 
   test('tikv#9918: a snapshot that takes longer than PD waits is not begun again', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 16,
       cluster: stores(1, 2, 3, 3),
       workload: [{ ...WRITERS, valueBytes: 2_048, endAtUs: '2s' }],
@@ -148,7 +148,7 @@ describe('scheduling', () => {
   });
 
   test('pd#1652: of two late orders to remove a replica too many, one is carried out', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 12,
       cluster: stores(1, 2, 3, 3),
       set: ['pd.operatorTimeoutUs=300ms'],
@@ -163,7 +163,7 @@ describe('scheduling', () => {
   });
 
   test('merges follow each other without the wait that follows a split', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 10,
       cluster: regions(5),
       set: ['pd.schedulers=["merge-checker"]'],

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { english } from '../../model/words/index.ts';
-import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
-import { replay } from './testing.ts';
+import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
+import { replayIncident } from './testing.ts';
 import type { Incident } from './testing.ts';
 
 /** Tests of transactions as TiDB runs them, with timings checked against arithmetic. */
@@ -18,7 +18,7 @@ const TO_MYSQL = {
 };
 
 function scripted(script: readonly string[], more: Partial<Incident> = {}) {
-  const run = replay({
+  const run = replayIncident({
     seconds: 8,
     cluster: { splitKeys: ['t1_r4', 't1_r8'] },
     workload: [IDLE_BANK],
@@ -50,7 +50,7 @@ describe('a transfer takes', () => {
     const distances = zones.flatMap((a, i) =>
       zones.slice(i + 1).map((b) => ({ between: [a, b], roundTripUs: `${known[`${a} ${b}`] ?? Q}ms` })),
     );
-    const { all } = replay({
+    const { all } = replayIncident({
       seconds: 12,
       realClocks: true,
       cluster: {
@@ -144,7 +144,7 @@ describe('a changefeed', () => {
     expect(perRoundMs - roundMs).toBeLessThan(4);
     expect(protocol).toBe('twoPc');
     expect(Math.abs(heldMs - rounds * perRoundMs)).toBeLessThan(2 * perRoundMs);
-    const { minTsIntervalUs } = WATCHABLE_CONFIG.cdc;
+    const { minTsIntervalUs } = FAST_TIMERS_CONFIG.cdc;
     const resolvedLagMs = must(run.report.latency.resolvedTsLag, 'lag').maxMs;
     const usualMs = must(scripted([], { cluster: TO_MYSQL }).report.latency.resolvedTsLag, 'lag').maxMs;
     expect(Math.abs(resolvedLagMs - usualMs - heldMs)).toBeLessThan((2 * minTsIntervalUs) / 1_000);
@@ -330,8 +330,8 @@ test('a statement after the commit is refused, and so is a transaction without a
 });
 
 function refusalOf(script: readonly string[], workload: readonly object[] = [IDLE_BANK]): string {
-  const { engine } = replay({ seconds: 3, workload, script, mayBeRefused: true });
-  return put(must(engine.refusals[0], 'a refusal').reason, english);
+  const { engine } = replayIncident({ seconds: 3, workload, script, mayBeRefused: true });
+  return formatStatement(must(engine.refusals[0], 'a refusal').reason, english);
 }
 
 describe('the locks of a dead client', () => {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { engineAt } from '../testing.ts';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 const QUICK_WRITERS = { ...WRITERS, threads: 4, thinkUs: '20ms' };
 const FOUR_STORES = { stores: ['az-1', 'az-2', 'az-3', 'az-1'].map((zone) => ({ az: zone })) };
 
 describe('leaders', () => {
   test('tikv#3578: the Region that a split makes has one within milliseconds', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 8,
       realClocks: true,
       script: ['6.1s splitRegion region=1 key=m', '6.11s put key=a value=2'],
@@ -18,7 +18,7 @@ describe('leaders', () => {
 
   test('tikv#12410: where it waits for an election timeout all the same, the report says so', () => {
     // The followers hear from the old leader after the split, and so forget that the new Region still has to campaign.
-    const run = replay({
+    const run = replayIncident({
       seconds: 25,
       realClocks: true,
       workload: [WRITERS],
@@ -37,13 +37,13 @@ describe('leaders', () => {
   });
 
   test('an ordinary election is no outage', () => {
-    const run = replay({ seconds: 8, workload: [WRITERS], script: ['2s kill process=store-1'] });
+    const run = replayIncident({ seconds: 8, workload: [WRITERS], script: ['2s kill process=store-1'] });
     expect(run.leaders(2)).toHaveLength(1);
     expect(run.report.warnings).toEqual([]);
   });
 
   test('tikv#16429: a sleeping Region whose leader is cut off in two steps elects another at the first attempt', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 42,
       realClocks: true,
       set: ['raft.hibernate=true'],
@@ -60,7 +60,7 @@ describe('leaders', () => {
   });
 
   test('tikv#3819: a follower that cannot apply becomes leader only when it can, and the trace says why', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 6,
       workload: [QUICK_WRITERS],
       script: [
@@ -75,7 +75,7 @@ describe('leaders', () => {
   });
 
   test('a transfer costs writes milliseconds, and the next may follow at once', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 2,
       realClocks: true,
       workload: [{ ...QUICK_WRITERS, thinkUs: 0, startAtUs: '1.4s', endAtUs: '1.7s' }],
@@ -87,7 +87,7 @@ describe('leaders', () => {
   });
 
   test('tikv#9505: the leader of a sleeping Region hands over before it loses its seat', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 24,
       realClocks: true,
       cluster: FOUR_STORES,
@@ -102,7 +102,7 @@ describe('leaders', () => {
       `${3 * n}s kill process=store-${n}`,
       `${3 * n}.8s restart process=store-${n}`,
     ]);
-    const run = replay({
+    const run = replayIncident({
       seconds: 14,
       cluster: { splitKeys: ['i', 'q'] },
       set: ['raft.hibernate=true'],
@@ -114,7 +114,7 @@ describe('leaders', () => {
 
 describe('logs and disks', () => {
   test('tikv#18944: a store that was away for seconds gets the log, not a snapshot', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 7,
       workload: [QUICK_WRITERS],
       script: ['1s kill process=store-3', '5s restart process=store-3'],
@@ -125,7 +125,7 @@ describe('logs and disks', () => {
   });
 
   test('tikv#10954: the log of an idle Region comes to rest', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 12,
       workload: [{ ...QUICK_WRITERS, endAtUs: '2s' }],
       script: ['8s kill process=store-3', '9s restart process=store-3'],
@@ -135,7 +135,7 @@ describe('logs and disks', () => {
   });
 
   test('tikv#14368: a store whose disk lied panics when it is back, and the others serve on', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 6,
       workload: [WRITERS],
       script: [
@@ -162,7 +162,7 @@ describe('logs and disks', () => {
   });
 
   test('a disk that lies does no harm without a crash', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 6,
       workload: [WRITERS],
       script: [
@@ -177,7 +177,7 @@ describe('logs and disks', () => {
   });
 
   test('tikv#19626: writes that a leader takes in and never applies count in the report', () => {
-    const run = replay({
+    const run = replayIncident({
       seconds: 8,
       workload: [WRITERS],
       script: ['2s fault id=f fault=stall-lane process=store-1 lane=apply'],
@@ -191,7 +191,7 @@ describe('logs and disks', () => {
 
   test('transactions that only read, and batches, leave nothing unanswered', () => {
     const bank = { kind: 'bank', id: 'bank', accounts: 8, sumPercent: 50, endAtUs: '2s' };
-    const run = replay({
+    const run = replayIncident({
       seconds: 4,
       workload: [bank],
       script: ['1s batchPut pairs=a=1,j=1', '1.5s cas key=a expected=2 value=3'],
@@ -203,7 +203,7 @@ describe('logs and disks', () => {
 
 describe('tikv#10595: a living voter is to be removed while another is dead', () => {
   const removedAt = (second: number) =>
-    replay({
+    replayIncident({
       seconds: second + 30,
       realClocks: true,
       script: ['5s kill process=store-3', `${second}s removePeer region=1 store=2`],
@@ -223,7 +223,7 @@ describe('tikv#10595: a living voter is to be removed while another is dead', ()
 });
 
 test('a Region that is being merged answers ReadIndexNotReady', () => {
-  const run = replay({
+  const run = replayIncident({
     seconds: 2,
     cluster: { splitKeys: ['m'] },
     workload: [{ ...QUICK_WRITERS, thinkUs: 0, readPercent: 50, startAtUs: '1s', endAtUs: '1.3s' }],
@@ -235,7 +235,7 @@ test('a Region that is being merged answers ReadIndexNotReady', () => {
 });
 
 test('a peer that missed its removal goes although its Region has been merged away since', () => {
-  const run = replay({
+  const run = replayIncident({
     seconds: 16,
     cluster: { splitKeys: ['m'] },
     script: [
@@ -251,7 +251,7 @@ test('a peer that missed its removal goes although its Region has been merged aw
 });
 
 test('a peer that missed the merge of its Region goes when the target has left its store', () => {
-  const run = replay({
+  const run = replayIncident({
     seconds: 20,
     cluster: { splitKeys: ['m'] },
     script: [
@@ -271,7 +271,7 @@ test('a merge waits while a replica is behind the snapshot that another one bega
     { voters: [1, 2, 3], leader: 1 },
     { voters: [1, 2, 4], leader: 4 },
   ];
-  const run = replay({
+  const run = replayIncident({
     seconds: 4,
     cluster: { ...FOUR_STORES, splitKeys: ['m'], regions },
     script: [

@@ -3,17 +3,17 @@ import { US_PER_S } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { withoutTimestampCache } from '../../scenario/document/baselines.ts';
 import { CATALOGUE } from '../../scenario/library/catalogue.ts';
-import { played } from '../outcome/testing.ts';
+import { playToEnd } from '../outcome/testing.ts';
 import { storyOf } from '../testing.ts';
 import type { Incident } from './testing.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: 0 };
 const TABLES = { id: 'cf-1', startKey: 't1_r0', sink: 'mysql://root@mysql-1:3306/' };
 const ALL_KEYS = { recovery: { az: 'az-3' }, changefeeds: [{ id: 'cf-1' }] };
 
 function run({ cluster, ...incident }: Partial<Incident>) {
-  return replay({
+  return replayIncident({
     ...{ seconds: 20, realClocks: true, workload: [BANK], script: [] },
     cluster: { captures: [{ az: 'az-2' }], changefeeds: [TABLES], ...cluster },
     ...incident,
@@ -21,7 +21,7 @@ function run({ cluster, ...incident }: Partial<Incident>) {
 }
 
 /** The median age, in seconds, that the checkpoints after 10 s had when they were stored. */
-function lagS({ all }: ReturnType<typeof replay>): number {
+function lagS({ all }: ReturnType<typeof replayIncident>): number {
   const ages = all('changefeed.checkpoint', 10).map(
     ({ s, checkpoint }) => s - physicalMs(checkpoint) / 1_000,
   );
@@ -67,7 +67,7 @@ describe('stores without a cache', () => {
   test('are not excused for a round that hangs, although they do not ask PD meanwhile', () => {
     const story = storyOf('silent-store', { rules: { off: ['R-EARLY-QUORUM'] } });
     const bank = `workload=${JSON.stringify([{ ...BANK, thinkUs: '50ms' }])}`;
-    expect(played(story, [], [bank]).violations[0]?.check).toBe('resolved-ts-progress');
+    expect(playToEnd(story, [], [bank]).violations[0]?.check).toBe('resolved-ts-progress');
   });
 
   test('take raw keys that are typed by hand, and the changefeed carries them', () => {
@@ -92,7 +92,7 @@ describe('stores without a cache', () => {
 test.each(CATALOGUE.map(({ id }) => id).filter((id) => id.startsWith('rawkv-case-')))(
   '%s needs no safe interval where each write asks PD @full',
   (id) => {
-    const engine = played(withoutTimestampCache(storyOf(id)));
+    const engine = playToEnd(withoutTimestampCache(storyOf(id)));
     expect(engine.violations).toEqual([]);
     expect(engine.report().outcome.result).toBe('ok');
   },

@@ -1,27 +1,32 @@
 import { describe, expect, test } from 'vitest';
-import { Played, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
 
 const REMOVE = 'removeChangefeed changefeed=cf-1';
 const CREATE = 'createChangefeed changefeed=cf-1';
 const OTHER_TOPIC = 'startTs=beginning sink=kafka://kafka-1:9092/other?protocol=canal-json';
 
-function play(story: string, untilS: number, script: readonly string[], off: readonly string[] = []): Played {
+function play(
+  story: string,
+  untilS: number,
+  script: readonly string[],
+  off: readonly string[] = [],
+): PlayedRun {
   const commands = script.map((line) => `at=${line}`);
   const scenario = variantOf(story, commands, [], off);
-  const run = new Played({ ...scenario, untilUs: untilS * S, stopWhenDrained: false }, untilS);
+  const run = new PlayedRun({ ...scenario, untilUs: untilS * S, stopWhenDrained: false }, untilS);
   expect(run.engine.refusals).toEqual([]);
   return run;
 }
 
-const states = (run: Played) => run.all('changefeed.state-changed').map(({ state }) => state);
-const newestCheckpointAt = (run: Played) => run.all('changefeed.checkpoint').at(-1)?.at ?? 0;
+const states = (run: PlayedRun) => run.all('changefeed.state-changed').map(({ state }) => state);
+const newestCheckpointAt = (run: PlayedRun) => run.all('changefeed.checkpoint').at(-1)?.at ?? 0;
 
 describe('a removed changefeed owes nothing', () => {
   test('the run drains only after it is gone', () => {
     const scenario = variantOf('rawkv-case-3-1-split', null);
     const removal = variantOf('rawkv-case-3-1-split', [`at=1500ms ${REMOVE}`]).commands;
     const commands = [...scenario.commands, ...removal].toSorted((a, b) => a.at - b.at);
-    const run = new Played({ ...scenario, commands }, 10);
+    const run = new PlayedRun({ ...scenario, commands }, 10);
     expect(run.violated).toEqual([]);
     expect(states(run).at(-1)).toBe('removed');
     expect(run.engine.drained).toBe(true);

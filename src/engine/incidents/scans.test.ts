@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { deliveryOf } from '../outcome/testing.ts';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 /** Tests of incremental scans that take long because their speed is limited. */
 
@@ -10,7 +10,7 @@ const CREATE = '1s createChangefeed changefeed=new startTs=beginning sink=blackh
 
 test('a scan that waits for a thread is not said to run', () => {
   const changefeeds = [{ id: 'old', startKey: 'u', sink: 'blackhole://' }];
-  const { report } = replay({
+  const { report } = replayIncident({
     seconds: 7,
     cluster: { ...ONE_STORE, splitKeys: ['u'], changefeeds },
     workload: [LONG_VALUES],
@@ -21,7 +21,7 @@ test('a scan that waits for a thread is not said to run', () => {
 });
 
 test('a scan from timestamp 0 that keeps restarting is named', () => {
-  const { report } = replay({
+  const { report } = replayIncident({
     seconds: 7,
     cluster: { captures: [{ az: 'az-1' }] },
     workload: [LONG_VALUES],
@@ -38,7 +38,7 @@ test('a scan from timestamp 0 that keeps restarting is named', () => {
 
 test('the speed limit counts the long values of rows', () => {
   const [accounts, noteBytes, bytesPerS] = [20, 2_000, 20_000];
-  const { first } = replay({
+  const { first } = replayIncident({
     seconds: 5,
     cluster: ONE_STORE,
     workload: [{ kind: 'bank', id: 'bank', threads: 1, accounts, noteBytes, thinkUs: '10s', endAtUs: '1s' }],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replay, THREE_PDS } from './testing.ts';
+import { replayIncident, THREE_PDS } from './testing.ts';
 
 /** Tests of servers that go silent instead of closing their connections, on production timers. */
 
@@ -20,7 +20,7 @@ const LOSSES = {
 /** Plays `script` with few threads over many Regions, so that each timeout holds up a large share of the load. */
 function lose(script: readonly string[], regions: number) {
   const splitKeys = Array.from({ length: regions - 1 }, (_, i) => `t1_r${(i + 1) * (150 / regions)}`);
-  const run = replay({
+  const run = replayIncident({
     seconds: LOST_S + 45,
     realClocks: true,
     cluster: { ...THREE_PDS, clientAz: 'az-2', splitKeys },
@@ -69,7 +69,7 @@ test('a silent store is used again once it answers', () => {
 });
 
 test('a changefeed gets past a frozen store', () => {
-  const { report } = replay({
+  const { report } = replayIncident({
     seconds: LOST_S + 50,
     realClocks: true,
     cluster: { captures: [{ az: 'az-2' }], changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }] },
@@ -83,7 +83,7 @@ test('a changefeed gets past a frozen store', () => {
 test.each(['kill', 'pause'] as const)(
   'after a %s of PD’s leader, commits may come before the stores have found the next',
   (how) => {
-    const { report } = replay({
+    const { report } = replayIncident({
       seconds: LOST_S + 25,
       realClocks: true,
       cluster: {
@@ -99,7 +99,7 @@ test.each(['kill', 'pause'] as const)(
 );
 
 test('on fast timers a route with an unreachable store expires after 60 to 66 s (client-go#879)', () => {
-  const { all } = replay({
+  const { all } = replayIncident({
     seconds: 75,
     cluster: {
       stores: [1, 2, 3, 3].map((n) => ({ az: `az-${n}` })),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { CAPTURED } from '../../scenario/library/captured.ts';
-import { replay } from './testing.ts';
+import { CDC_CLUSTER } from '../../scenario/library/captured.ts';
+import { replayIncident } from './testing.ts';
 
 /** The lost keys match those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the merge's target. */
 test.each([
@@ -10,10 +10,10 @@ test.each([
   { name: 'a stall of the leader alone', writes: 14, stalled: [1], endKey: 'm', lost: 0 },
 ])('a slow merge with $name loses the same keys as TiKV @full', ({ writes, stalled, endKey, lost }) => {
   const keys = Array.from({ length: writes }, (_, i) => `c${i}`);
-  const { all, first } = replay({
+  const { all, first } = replayIncident({
     seconds: 40,
     realClocks: true,
-    cluster: { ...CAPTURED, splitKeys: ['m'], changefeeds: [{ id: 'cf-1', endKey, spans: 1 }] },
+    cluster: { ...CDC_CLUSTER, splitKeys: ['m'], changefeeds: [{ id: 'cf-1', endKey, spans: 1 }] },
     script: [
       ...stalled.map((n) => `11s fault id=f${n} fault=stall-lane process=store-${n} lane=apply region=1`),
       '11.5s mergeRegion region=1 target=2',

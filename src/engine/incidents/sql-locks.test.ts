@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { engineOf } from '../testing.ts';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const MYSQL = 'mysql://mysql-1:3306/';
 const TIDB = 'tidb://tidb-1:4000/';
 
 function bank(seconds: number, script: readonly string[], sink = MYSQL) {
-  return replay({
+  return replayIncident({
     ...{ seconds, script, realClocks: true, set: ['net.crossClusterUs=20ms'] },
     cluster: {
       stores: [{ az: 'az-1' }],

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { engineOf } from '../testing.ts';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const ROUND_TRIP_S = 0.2;
 const BANK = { kind: 'bank', id: 'bank', threads: 1, accounts: 10, sumPercent: 0, thinkUs: '100ms' };
 
 /** A bank whose database is in a distant zone. */
 function distant(script: readonly string[], { server = 'mysql-1', az = 'az-1', endAtUs = '1s' } = {}) {
-  return replay({
+  return replayIncident({
     seconds: 9,
     cluster: {
       azs: ['az-1', 'az-2'].map((id) => ({ id, name: id })),
@@ -34,7 +34,7 @@ function disturbed(...actions: readonly (readonly [roundTrips: number, action: s
   return { ...run, secondOf };
 }
 
-function expectWhole({ engine, report }: ReturnType<typeof replay>): void {
+function expectWhole({ engine, report }: ReturnType<typeof replayIncident>): void {
   expect(report).toMatchObject({ ok: true, damage: [] });
   expect(engine.frame().targets[0]?.balances).toMatchObject({ sum: 1_000, expected: 1_000 });
 }

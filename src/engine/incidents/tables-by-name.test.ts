@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { tablesInStores } from '../servers/testing.ts';
 import { engineOf, FIRST_LIGHT, storyOf } from '../testing.ts';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const MYSQL = 'mysql://root@mysql-1:3306/';
 const SECOND_CLUSTER = 'tikv://';
@@ -24,7 +24,7 @@ function run(
   script: readonly string[],
   workload: readonly object[] = [ROWS],
 ) {
-  const played = replay({
+  const played = replayIncident({
     // A file sink takes longer to drain.
     seconds: changefeeds.some((each) => 'sink' in each && each.sink === FILES) ? 22 : 12,
     cluster: {
@@ -327,7 +327,7 @@ describe('mistakes', () => {
     engine.advance(1_000_000);
     const action = parseAction(text);
     const acted = action.ok ? engine.act(action.value) : null;
-    const refusal = acted?.ok === false ? put(acted.error, english) : '';
+    const refusal = acted?.ok === false ? formatStatement(acted.error, english) : '';
     expect(action.ok ? refusal : action.error).toContain(reason);
   });
 });

@@ -3,7 +3,7 @@ import type { ObjectResponse } from '../../systems/object-store/msg.ts';
 import { Matcher } from '../../systems/ticdc/matcher.ts';
 import { ServerSink } from '../../systems/ticdc/sinks/server-sink.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
-import { Played, S, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, S, variantOf } from '../recovery/testing.ts';
 import { engineOf } from '../testing.ts';
 
 const CANAL = 'kafka://kafka-1/canal?protocol=canal-json';
@@ -33,10 +33,10 @@ function bank(
   );
 }
 
-const checkOf = (run: Played) => run.engine.report().checks.find(({ id }) => id === 'target-contents');
+const checkOf = (run: PlayedRun) => run.engine.report().checks.find(({ id }) => id === 'target-contents');
 
 /** The changefeeds in whose target the check found something. */
-const blamed = (run: Played) =>
+const blamed = (run: PlayedRun) =>
   [...new Set(run.engine.violations.map(({ says }) => String(says[1])))].toSorted();
 
 /** Injects a bug between the stores and every sink, which alters each row with `spoil`. */
@@ -51,7 +51,10 @@ function plant(spoil: (row: CdcRow) => CdcRow): void {
 afterEach(() => vi.restoreAllMocks());
 
 test.each([0, 17_000])('every format reads back as upstream wrote it, with notes of %i bytes', (bytes) => {
-  const run = new Played(bank(ALL, [], [`workload[0].noteBytes=${bytes}`, 'workload[0].thinkUs=500ms']), 8);
+  const run = new PlayedRun(
+    bank(ALL, [], [`workload[0].noteBytes=${bytes}`, 'workload[0].thinkUs=500ms']),
+    8,
+  );
   // TiDB gets short rows in one UPDATE.
   expect(run.all('sql.committed').some(({ texts }) => texts.join().includes('CASE'))).toBe(bytes === 0);
   expect(run.engine.report()).toMatchObject({ ok: true, drained: true, warnings: [] });
@@ -66,27 +69,27 @@ test('raw keys read back with their deletes, expiry and UTF-8', () => {
     ),
     'at=1.6s delete key=zz2',
   ];
-  const run = new Played(variantOf('mq-consumer', commands, ['workload=[]', 'cluster.changefeeds=[]']), 3);
+  const run = new PlayedRun(variantOf('mq-consumer', commands, ['workload=[]', 'cluster.changefeeds=[]']), 3);
   expect(checkOf(run)).toMatchObject({ evaluations: 7, violations: 0 });
 });
 
 test('updates that arrive as inserts are caught in every queue and file', () => {
   plant((row) => ({ ...row, oldValue: null }));
-  const run = new Played(bank([CANAL, OPEN, CSV, JSON_FILES]), 4);
+  const run = new PlayedRun(bank([CANAL, OPEN, CSV, JSON_FILES]), 4);
   expect([run.violated, blamed(run)]).toEqual([['target-contents'], ['cf-1', 'cf-2', 'cf-3', 'cf-4']]);
   expect(checkOf(run)?.first?.words).toMatch(/wrote INSERT t1_r\d to kafka-1, but upstream .* UPDATE$/);
 });
 
 test('a wrong old value is caught where the format has one', () => {
   plant((row) => ({ ...row, oldValue: row.oldValue === null ? null : row.value }));
-  const run = new Played(bank([CANAL, OPEN, JSON_FILES]), 4);
+  const run = new PlayedRun(bank([CANAL, OPEN, JSON_FILES]), 4);
   expect(blamed(run)).toEqual(['cf-1', 'cf-2', 'cf-3']);
   expect(checkOf(run)?.first?.words).toContain('its old value');
 });
 
 test('sinks that write the old row are caught in every format', () => {
   plant((row) => ({ ...row, value: row.oldValue ?? row.value }));
-  const run = new Played(bank(ALL), 4);
+  const run = new PlayedRun(bank(ALL), 4);
   expect([run.violated, blamed(run).length]).toEqual([['target-contents'], ALL.length]);
 });
 
@@ -105,7 +108,7 @@ test("a new writer that reuses the newest file's number is caught, although the 
     return receive.call(this, from, isRows ? spoilt : message, context);
   });
   const restart = ['at=4s pauseChangefeed changefeed=cf-1', 'at=4.5s resumeChangefeed changefeed=cf-1'];
-  const run = new Played(bank([CSV], restart, ['workload[0].endAtUs=4s']), 9);
+  const run = new PlayedRun(bank([CSV], restart, ['workload[0].endAtUs=4s']), 9);
   expect(run.violated).toEqual(['target-contents']);
   expect(checkOf(run)?.first?.words).toMatch(/^s3 lacks \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
 });
@@ -160,7 +163,7 @@ test.each([
     /^at=\S+ fault .*kafka-1 lacks \d+ of the changes/,
   ],
 ])('%s is damage that names its action', (_, commands, words) => {
-  const { ok, damage } = new Played(
+  const { ok, damage } = new PlayedRun(
     bank([], commands, ['workload[0].accounts=40', 'workload[0].endAtUs=4s']),
     6,
   ).engine.report();
@@ -169,7 +172,7 @@ test.each([
 });
 
 test('a put that the document’s changefeed cannot carry is named as the cause', () => {
-  const { damage } = new Played(bank([MYSQL], ['at=1s put key=a value=1']), 2.5).engine.report();
+  const { damage } = new PlayedRun(bank([MYSQL], ['at=1s put key=a value=1']), 2.5).engine.report();
   expect(damage).toMatchObject([{ cause: 'at=1s put key=a value="1"', size: 1, unit: 'changes' }]);
 });
 
@@ -179,7 +182,7 @@ test('two changefeeds of a document that overwrite each other’s files do damag
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
   // With this seed both changefeeds flush at once. Otherwise the second finds the first one's file, and takes the next number.
-  const { ok, damage } = new Played(
+  const { ok, damage } = new PlayedRun(
     bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'seed=1']),
     8,
   ).engine.report();
@@ -188,11 +191,11 @@ test('two changefeeds of a document that overwrite each other’s files do damag
 });
 
 test('changes beyond the checkpoint are not judged once the changefeed is removed or stops following', () => {
-  const run = new Played(
+  const run = new PlayedRun(
     bank([CSV, JSON_FILES], ['at=2s removeChangefeed changefeed=cf-1'], ['untilUs=2900ms']),
     2.8,
   );
-  const unjudged = ({ engine }: Played) =>
+  const unjudged = ({ engine }: PlayedRun) =>
     engine.report().notJudged.map(({ why, words }) => (why === 'check' ? words.split(' ')[1] : why));
   expect(unjudged(run)).toEqual(['cf-1']);
   run.engine.advance(3 * S);
@@ -201,5 +204,5 @@ test('changes beyond the checkpoint are not judged once the changefeed is remove
   expect(run.engine.frame().caveats).toHaveLength(2);
 
   const paused = bank([CSV, JSON_FILES], ['at=2s pauseChangefeed changefeed=cf-2'], ['untilUs=2900ms']);
-  expect(unjudged(new Played(paused, 3))).toEqual(['cf-2', 'rest']);
+  expect(unjudged(new PlayedRun(paused, 3))).toEqual(['cf-2', 'rest']);
 });

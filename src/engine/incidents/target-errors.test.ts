@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { errorsOf, nameOfError } from '../../model/target-errors.ts';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 const MYSQL = 'mysql://mysql-1/';
 const KAFKA = 'kafka://kafka-1/bank?protocol=canal-json&enable-tidb-extension=true';
@@ -21,7 +21,7 @@ function played(
   more: object = {},
   rows = 0,
 ) {
-  const run = replay({
+  const run = replayIncident({
     ...{ seconds, script, set },
     cluster: {
       ...{

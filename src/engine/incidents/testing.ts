@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import { parseTimed } from '../../scenario/actions/parse-action.ts';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { engineOf } from '../testing.ts';
@@ -27,7 +27,7 @@ export const WRITERS = { kind: 'mixed', id: 'load', threads: 2, keys: 52, thinkU
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
 
 /** Runs an incident to its end, and returns the engine, the report and helpers to query the trace. Tests only. */
-export function replay(incident: Incident) {
+export function replayIncident(incident: Incident) {
   const {
     seconds,
     realClocks,
@@ -41,7 +41,7 @@ export function replay(incident: Incident) {
   const commands = script
     .map((line) => valueOf(parseTimed(`at=${line}`)))
     .map(({ at, action }) => ({ at, ...action }));
-  const config = realClocks === true ? DEFAULT_CONFIG : WATCHABLE_CONFIG;
+  const config = realClocks === true ? DEFAULT_CONFIG : FAST_TIMERS_CONFIG;
   const scenario = valueOf(
     parseScenario({
       v: 1,

@@ -4,7 +4,7 @@ import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import { engineOf, storyOf } from '../testing.ts';
-import { replay, WRITERS } from './testing.ts';
+import { replayIncident, WRITERS } from './testing.ts';
 
 function reportOf(id: string, change: Partial<SystemConfig['causalTs']>, untilUs = storyOf(id).untilUs) {
   const { config } = storyOf(id);
@@ -24,7 +24,7 @@ test('an empty cache does not stop the resolved ts', () => {
 
 describe('without a cache', () => {
   const run = (cache: boolean, script: readonly string[] = []) =>
-    replay({
+    replayIncident({
       seconds: 4,
       cluster: { pd: { az: 'az-3' }, distances: [{ between: ['az-1', 'az-3'], roundTripUs: '20ms' }] },
       workload: [{ ...WRITERS, threads: 1 }],

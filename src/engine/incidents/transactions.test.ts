@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
-import { replay } from './testing.ts';
+import { replayIncident } from './testing.ts';
 
 /** Tests of transactions against the behaviour of client-go and TiCDC 8.5, on production timers. */
 
@@ -13,7 +13,7 @@ const TO_MYSQL = {
 /** Plays two accounts in two Regions. The Regions' leaders and PD are a round trip of 30 ms away from the client. */
 function farClient(bank: object, script: readonly string[] = [], seconds = 3, more: object = {}) {
   const distances = ['az-1', 'az-2'].map((az) => ({ between: [az, 'az-3'], roundTripUs: '30ms' }));
-  return replay({
+  return replayIncident({
     seconds,
     realClocks: true,
     cluster: { leaderAz: 'az-1', clientAz: 'az-3', splitKeys: ['t1_r1'], distances, ...more },
@@ -25,11 +25,11 @@ function farClient(bank: object, script: readonly string[] = [], seconds = 3, mo
 /** Plays one transaction at 2 s, which opens all accounts. */
 function opening(bank: object, set: readonly string[] = [], cluster: object = TO_MYSQL) {
   const workload = [{ ...BANK, startAtUs: '2s', endAtUs: '2001ms', ...bank }];
-  return replay({ seconds: 20, realClocks: true, cluster, workload, set, script: [] });
+  return replayIncident({ seconds: 20, realClocks: true, cluster, workload, set, script: [] });
 }
 
 test('optimistic transactions wait only for older ones, so none waits out a TTL', () => {
-  const { all } = replay({
+  const { all } = replayIncident({
     seconds: 10,
     realClocks: true,
     cluster: { splitKeys: ['t1_r3', 't1_r6'] },
@@ -53,7 +53,7 @@ describe('the size of a transaction', () => {
     expect(report.traffic.byKind['kv.prewrite']).toBeGreaterThan(values * 100_000);
   });
 
-  const proposals = ({ all }: ReturnType<typeof replay>) =>
+  const proposals = ({ all }: ReturnType<typeof replayIncident>) =>
     new Set(all('txn.prewrite-proposed').map(({ region, index }) => `${region} ${index}`)).size;
 
   test('decides its batches: one for each Region, closed at 16 KiB', () => {
@@ -121,7 +121,7 @@ describe('between its two phases', () => {
 test('the tables of a lost capture wait 5 s beyond its lease', () => {
   const peakS = (set: readonly string[]) => {
     const changefeeds = [{ id: 'cf-1', spans: 2, splitKeys: ['t1_r5'], sink: 'blackhole://' }];
-    const { report } = replay({
+    const { report } = replayIncident({
       seconds: 30,
       realClocks: true,
       cluster: { captures: [{ az: 'az-1' }, { az: 'az-2' }], changefeeds },

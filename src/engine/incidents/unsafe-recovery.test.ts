@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { scripted, told } from '../testing.ts';
-import { replay, THREE_PDS, WRITERS } from './testing.ts';
+import { playScript, refusalText } from '../testing.ts';
+import { replayIncident, THREE_PDS, WRITERS } from './testing.ts';
 
-type Run = ReturnType<typeof replay>;
+type Run = ReturnType<typeof replayIncident>;
 
 const lose = (at: string, ...stores: number[]) => stores.map((store) => `${at} loseDisk store=${store}`);
 const cutOff = (at: string, store: number, ...others: number[]) =>
@@ -19,10 +19,10 @@ const TWO_REGIONS = {
  * Plays an incident and asserts that the unsafe recovery finished, no guarantee is violated, and both ends of the key space take writes
  * again.
  */
-function recovered(incident: Parameters<typeof replay>[0]): Run {
+function recovered(incident: Parameters<typeof replayIncident>[0]): Run {
   const at = `${incident.seconds - 1}s`;
   const puts = ['a', 'z'].map((key) => `${at} put key=${key} value=again`);
-  const run = replay({ ...incident, script: [...incident.script, ...puts] });
+  const run = replayIncident({ ...incident, script: [...incident.script, ...puts] });
   expect(run.engine.violations).toEqual([]);
   expect(stages(run).at(-1)).toBe('finished');
   expect(run.all('client.answered', incident.seconds - 1)).toHaveLength(2);
@@ -90,7 +90,9 @@ describe('unsafe recovery', () => {
   it('completes a merge whose CommitMerge the survivor has, before the source gets a leader (tikv#12627)', () => {
     const cluster = { splitKeys: ['m'], regions: [1, 1].map((leader) => ({ voters: [1, 2, 3], leader })) };
     const merge = '2s mergeRegion region=1';
-    const prepared = replay({ seconds: 3, cluster, script: [merge] }).first('region.merge-prepared').s;
+    const prepared = replayIncident({ seconds: 3, cluster, script: [merge] }).first(
+      'region.merge-prepared',
+    ).s;
     const script = [
       merge,
       ...lose(`${Math.round(prepared * 1e6)}us`, 2, 3),
@@ -118,7 +120,7 @@ describe('unsafe recovery', () => {
 
   it('blames the operator for a bank that a lagging survivor tears, and the changefeed goes on', () => {
     const cause = '4.5s removeFailedStores stores=2,3';
-    const engine = scripted('sql-sink', 7, [...cutOff('900ms', 1, 2, 3), ...lose('2s', 2, 3), cause]);
+    const engine = playScript('sql-sink', 7, [...cutOff('900ms', 1, 2, 3), ...lose('2s', 2, 3), cause]);
     const { ok, damage, changefeeds } = engine.report();
     expect(ok).toBe(true);
     expect(damage[0]?.unit).toBe('writes');
@@ -151,7 +153,7 @@ describe('unsafe recovery', () => {
       ],
     });
     expect(stages(run)).toEqual(['begun', 'forced', 'finished', 'begun', 'forced', 'finished']);
-    expect(told(run.engine.impossible({ do: 'restart', process: 'store-3' }))).toMatch(/is Tombstone/);
+    expect(refusalText(run.engine.impossible({ do: 'restart', process: 'store-3' }))).toMatch(/is Tombstone/);
   });
 
   it.each([
@@ -168,7 +170,7 @@ describe('unsafe recovery', () => {
       ],
     ],
   ])('fails with %s, and the report says so', (reason, seconds, script) => {
-    const run = replay({ seconds, script });
+    const run = replayIncident({ seconds, script });
     expect(stages(run).at(-1)).toBe(reason);
     expect(run.report.ok).toBe(true);
     expect(run.report.incidents.at(-1)?.words).toMatch(/unsafe recovery: failed/);

@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { Cause } from '../../model/cause.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { Track } from './cause-log.ts';
-import { CALM, causeSince, sampledLag } from './testing.ts';
-import type { Held, Step } from './testing.ts';
+import { CauseTrack } from './cause-log.ts';
+import { HEALTHY_STEPS, causeSince, sampledLag } from './testing.ts';
+import type { SampledCause, CheckpointStep } from './testing.ts';
 
 const DOWN = ['cause.down', 'a'] as const;
 const SCAN = ['cause.scan', 'b', 2] as const;
 
-const stretches = (track: Track, fromMs = 0, toMs = Infinity) =>
+const stretches = (track: CauseTrack, fromMs = 0, toMs = Infinity) =>
   track.between(fromMs * MS, toMs * MS).map(({ says, from, to }) => [says[0], from / MS, to / MS]);
 
 /** Returns the period of a cause that a single sample at 1 s records, if a new cause can have begun at 0.9 s or later. */
 function holdOf(cause: Cause) {
-  const track = new Track('writes', '');
+  const track = new CauseTrack('writes', '');
   track.note(cause, 900 * MS, 1_000 * MS, 900 * MS);
   return track.between(0, Infinity)[0];
 }
@@ -81,8 +81,8 @@ describe('holds', () => {
 describe('the usual lag', () => {
   /** Builds a checkpoint step for every second, such that the lag peaks at these heights from 2 s on. */
   const peaking = (...peaksMs: number[]) =>
-    [...peaksMs, 1_500].map((ms, i): Step => [(i + 1) * 1_000, ms - 1_000]);
-  const usualMs = (atMs: number, steps: readonly Step[], ...holds: Held[]) =>
+    [...peaksMs, 1_500].map((ms, i): CheckpointStep => [(i + 1) * 1_000, ms - 1_000]);
+  const usualMs = (atMs: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) =>
     sampledLag(20_000, steps, ...holds).track.usualUs(atMs * MS) / MS;
 
   test('is the median of the peaks, so one high or low peak does not move it', () => {
@@ -90,7 +90,7 @@ describe('the usual lag', () => {
   });
 
   test('is the bound of a healthy cluster until two peaks after the start are known', () => {
-    expect([2_900, 3_000].map((ms) => usualMs(ms, CALM))).toEqual([4_000, 1_500]);
+    expect([2_900, 3_000].map((ms) => usualMs(ms, HEALTHY_STEPS))).toEqual([4_000, 1_500]);
   });
 
   test('follows the nine newest peaks, and knows no later one', () => {
@@ -99,11 +99,13 @@ describe('the usual lag', () => {
   });
 
   test('leaves out peaks above the bound', () => {
-    expect(usualMs(20_000, [...CALM.slice(0, 3), [8_000, 500], [13_000, 500], [18_000, 500]])).toBe(1_500);
+    expect(usualMs(20_000, [...HEALTHY_STEPS.slice(0, 3), [8_000, 500], [13_000, 500], [18_000, 500]])).toBe(
+      1_500,
+    );
   });
 
   test('leaves out peaks that a failure or a backfill has raised, but not those of other work', () => {
-    const steps: Step[] = [...CALM.slice(0, 3), [5_000, 500], [7_000, 500], [9_000, 500]];
+    const steps: CheckpointStep[] = [...HEALTHY_STEPS.slice(0, 3), [5_000, 500], [7_000, 500], [9_000, 500]];
     const during = (says: CauseStatement) =>
       usualMs(9_000, steps, [4_000, 4_500, SCAN], [4_500, 9_000, says]);
     expect([DOWN, ['cause.view-backfill', 'v'] as const, SCAN].map(during)).toEqual([1_500, 1_500, 2_500]);
@@ -119,7 +121,7 @@ describe('the usual lag', () => {
   });
 
   test('forgets what was learnt after the moment that the run goes back to', () => {
-    const { track } = sampledLag(5_000, CALM, [1_200, 1_400, SCAN]);
+    const { track } = sampledLag(5_000, HEALTHY_STEPS, [1_200, 1_400, SCAN]);
     const backTo = (ms: number) => {
       track.truncate(ms * MS);
       return [track.knowsUsual(5_000 * MS), track.isStarting({ at: 900 * MS, us: 0 })];

@@ -1,16 +1,16 @@
 import { must } from '../../base/assert.ts';
-import { lastAtOrBelow } from '../../base/bisect.ts';
-import { haveSameRoot, isDeadEnd, needsAction, rootsOf } from '../../model/cause.ts';
+import { lastIndexWhere } from '../../base/bisect.ts';
+import { haveSameRoot, blocksUntilAction, needsAction, rootsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
-import type { Cost, CostCause } from '../../model/cost.ts';
+import type { Disruption, DisruptionCause } from '../../model/cost.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { lateUsOf, ofChangefeed } from '../causes/changefeed.ts';
+import { lateUsOf, changefeedObstacle } from '../causes/changefeed.ts';
 import { writeWaits } from '../causes/clients.ts';
 import { causeOf, isStop } from '../causes/finding.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { viewCause } from '../causes/view.ts';
 import type { AgeLog } from '../figures/age-log.ts';
 import type { Meter } from '../figures/meter.ts';
@@ -24,7 +24,7 @@ const USUAL_PEAKS = { least: 2, most: 9 };
 const JITTER_US = 50_000;
 
 /** A period in which every sample found the same cause of a wait. */
-export interface Hold extends Omit<CostCause, 'us'> {
+export interface CausePeriod extends Omit<DisruptionCause, 'us'> {
   readonly to: SimTime;
   /**
    * When the cause blocks, even if another cause hides it. A stop that needs an operator has blocked since it began, and a timer blocks
@@ -35,9 +35,9 @@ export interface Hold extends Omit<CostCause, 'us'> {
 }
 
 /** The history of what has kept writes, one reader, one changefeed or one view waiting. */
-export class Track {
+export class CauseTrack {
   /** The periods of each cause, sorted by their ends. Those of a lag do not overlap. */
-  private holds: Hold[] = [];
+  private holds: CausePeriod[] = [];
   private calmPeaks: LagPoint[] = [];
   /** The largest lag of a healthy cluster. It is used as the normal lag until that is known. */
   boundUs = 0;
@@ -50,7 +50,7 @@ export class Track {
   private bornAt: SimTime = Infinity;
 
   constructor(
-    readonly of: Cost['of'],
+    readonly of: Disruption['of'],
     readonly id: string,
   ) {}
 
@@ -69,7 +69,7 @@ export class Track {
       fault !== null ||
       needsAction(cause) ||
       rootsOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
-    const blocksSince = isDeadEnd(cause) ? sinceMs * US_PER_MS : Infinity;
+    const blocksSince = blocksUntilAction(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
     const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...known, to: now };
     this.holds.push(...lasting.filter((each) => each !== known), hold);
@@ -101,13 +101,13 @@ export class Track {
   usualUs(at: SimTime): number {
     const { duePeak } = this;
     if (!this.knowsUsual(at)) return duePeak !== null && duePeak.at <= at ? duePeak.us : this.boundUs;
-    const count = lastAtOrBelow(this.calmPeaks, (peak) => peak.at <= at) + 1;
+    const count = lastIndexWhere(this.calmPeaks, (peak) => peak.at <= at) + 1;
     const newest = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
     return must(newest.sort((a, b) => a.us - b.us)[(newest.length - 1) >> 1], 'calm peak').us;
   }
 
   /** Returns the periods of causes that overlap a time range, clipped to that range. */
-  between(from: SimTime, to: SimTime): Hold[] {
+  between(from: SimTime, to: SimTime): CausePeriod[] {
     return this.holds
       .slice(this.endingAfter(from))
       .filter((hold) => hold.from <= to)
@@ -122,21 +122,21 @@ export class Track {
   }
 
   private endingAfter(at: SimTime): number {
-    return lastAtOrBelow(this.holds, ({ to }) => to <= at) + 1;
+    return lastIndexWhere(this.holds, ({ to }) => to <= at) + 1;
   }
 }
 
 /** True if a cause makes a lag peak unfit to count as normal: a failure, or the backfill of a view that was created again. */
-function isUnusual({ isFailure, says }: Hold): boolean {
+function isUnusual({ isFailure, says }: CausePeriod): boolean {
   return isFailure || says[0] === 'cause.view-backfill';
 }
 
 /** Records the causes of waits at each of the run's samples, since `causes/` can explain only the present. */
 export class CauseLog {
-  private readonly all = new Map<string, Track>();
+  private readonly all = new Map<string, CauseTrack>();
   private sampledAt: SimTime = 0;
 
-  get tracks(): Track[] {
+  get tracks(): CauseTrack[] {
     return [...this.all.values()];
   }
 
@@ -145,11 +145,11 @@ export class CauseLog {
     const [previous, { now }] = [this.sampledAt, run.world];
     if (now <= previous) return;
     this.sampledAt = now;
-    const at = new Present(run);
+    const at = new RunMoment(run);
     // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
-    const noteOutage = (track: Track, cause: Cause) =>
+    const noteOutage = (track: CauseTrack, cause: Cause) =>
       track.note(cause, previous, now, Math.min(previous, track.endedAt));
-    const noteLag = (track: Track, cause: Cause | null, excessUs: number) => {
+    const noteLag = (track: CauseTrack, cause: Cause | null, excessUs: number) => {
       if (cause !== null)
         track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
     };
@@ -163,7 +163,7 @@ export class CauseLog {
       const isRaised = excessUs > JITTER_US;
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
-      const found = isRaised || at.isDisturbed ? ofChangefeed(id, at) : null;
+      const found = isRaised || at.isDisturbed ? changefeedObstacle(id, at) : null;
       if (found !== null && (isRaised || isStop(found))) noteLag(track, causeOf(found, 0), excessUs);
       if (log !== undefined)
         track.notePeaks(log, previous, now, lateUsOf(id, at), run.scenario.config.cdc.minTsIntervalUs);
@@ -182,8 +182,8 @@ export class CauseLog {
     for (const track of this.all.values()) track.truncate(at);
   }
 
-  private track(of: Cost['of'], id: string): Track {
-    const track = this.all.get(`${of} ${id}`) ?? new Track(of, id);
+  private track(of: Disruption['of'], id: string): CauseTrack {
+    const track = this.all.get(`${of} ${id}`) ?? new CauseTrack(of, id);
     this.all.set(`${of} ${id}`, track);
     return track;
   }

@@ -1,15 +1,15 @@
 import { must } from '../../base/assert.ts';
 import { haveSameRoot, rootsOf } from '../../model/cause.ts';
-import type { Cost, CostCause, Peak } from '../../model/cost.ts';
+import type { Disruption, DisruptionCause, SpikePeak } from '../../model/cost.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';
 import type { AgeLog } from '../figures/age-log.ts';
 import { SAMPLE_US } from '../run/rates.ts';
-import { lagRows, ORDINARY } from '../waterfall/lag.ts';
-import type { Hold, Track } from './cause-log.ts';
+import { lagRows, ORDINARY_CAUSES } from '../waterfall/lag.ts';
+import type { CausePeriod, CauseTrack } from './cause-log.ts';
 
-type Said = Pick<CostCause, 'says'>;
+type Said = Pick<DisruptionCause, 'says'>;
 
 /**
  * A lag peak is a spike if it exceeds the normal lag by `us`, and by the fraction `share`. Without a failure or a slow view as its cause,
@@ -30,8 +30,8 @@ const SHARE = 1 / 4;
 const EARLIER_PEAKS_MAX = 100;
 
 /** Returns the periods in which writes, or a reader, were kept waiting. A period that began before `from` is returned whole. */
-export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
-  const outages: { from: SimTime; to: SimTime; holds: Hold[] }[] = [];
+export function outagesOf(track: CauseTrack, from: SimTime, to: SimTime): Disruption[] {
+  const outages: { from: SimTime; to: SimTime; holds: CausePeriod[] }[] = [];
   for (const hold of track.between(0, to).sort((a, b) => a.from - b.from)) {
     const last = outages.at(-1);
     if (last === undefined || hold.from > last.to + SAMPLE_US) outages.push({ ...hold, holds: [hold] });
@@ -65,8 +65,8 @@ export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
  * Returns the spikes of a lag. A spike ends when the lag is normal again, or when another failure takes over. A spike that began before
  * `from` is returned whole.
  */
-export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime): Cost[] {
-  const spikes: (Cost & { readonly peak: Peak })[] = [];
+export function spikesOf(track: CauseTrack, log: AgeLog, from: SimTime, to: SimTime): Disruption[] {
+  const spikes: (Disruption & { readonly peak: SpikePeak })[] = [];
   let isOpen = false;
   for (const point of log.peaksAndPresent(calmBefore(track, log, from), to)) {
     const usualUs = track.usualUs(point.at);
@@ -87,7 +87,7 @@ export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime):
       ...causes,
       ...last.causes.filter((old) => !causes.some((each) => haveSameRoot(each, old))),
     ];
-    const since = (cause: CostCause) =>
+    const since = (cause: DisruptionCause) =>
       last.causes.find((old) => haveSameRoot(old, cause))?.from ?? cause.from;
     const higher = peak.us > last.peak.us && {
       peak,
@@ -99,7 +99,7 @@ export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime):
 }
 
 /** How far a peak exceeds the normal lag, as a multiple of the spike threshold. Above 1 the peak counts as raised. */
-function heightOf(track: Track, peak: LagPoint): number {
+function heightOf(track: CauseTrack, peak: LagPoint): number {
   const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? START_US : 0);
   return (peak.us - usualUs) / Math.max(SPIKE.us, SPIKE.share * usualUs);
 }
@@ -108,12 +108,17 @@ function heightOf(track: Track, peak: LagPoint): number {
  * True if a cause that is not a failure explains a raised peak. Within an ongoing spike it need not explain much, since earlier causes
  * account for a part.
  */
-function isRaisedBy({ says, us }: CostCause, peak: Peak, height: number, isWithin: boolean): boolean {
+function isRaisedBy(
+  { says, us }: DisruptionCause,
+  peak: SpikePeak,
+  height: number,
+  isWithin: boolean,
+): boolean {
   return (height > 2 || says[0] === 'cause.view-slow') && (isWithin || us > SHARE * (peak.us - peak.usualUs));
 }
 
 /** Steps back from `from` over raised peaks, and returns the time just before the earliest of them. */
-function calmBefore(track: Track, log: AgeLog, from: SimTime): SimTime {
+function calmBefore(track: CauseTrack, log: AgeLog, from: SimTime): SimTime {
   let at = from;
   for (let i = 0; i < EARLIER_PEAKS_MAX; i++) {
     const peak = log.curve(at + 1, at)?.points[0];
@@ -124,11 +129,13 @@ function calmBefore(track: Track, log: AgeLog, from: SimTime): SimTime {
 }
 
 /** Returns the causes of the lag at a peak, leaving out ordinary work and unknown causes. */
-function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
+function causesAt(track: CauseTrack, { at, us: lagUs }: LagPoint): DisruptionCause[] {
   const holds = track.between(at - lagUs, at);
   // A small backlog is ordinary: rows also queue behind each barrier in a healthy cluster.
-  const isOrdinary = ({ says: [kind] }: Hold) =>
-    ORDINARY.has(kind) || kind === 'cause.unknown' || (kind === 'cause.backlog' && lagUs <= track.boundUs);
+  const isOrdinary = ({ says: [kind] }: CausePeriod) =>
+    ORDINARY_CAUSES.has(kind) ||
+    kind === 'cause.unknown' ||
+    (kind === 'cause.backlog' && lagUs <= track.boundUs);
   return lagRows(track, at, lagUs).flatMap(({ cause, bars }) => {
     const first = cause && holds.find((hold) => haveSameRoot(hold, cause));
     if (first === null || first === undefined || isOrdinary(first)) return [];
@@ -140,7 +147,7 @@ function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
 }
 
 /** True if, for as long as this cause lasted, another cause blocked all progress anyway. */
-function isCovered(first: Hold, holds: readonly Hold[]): boolean {
+function isCovered(first: CausePeriod, holds: readonly CausePeriod[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
   const before = holds[holds.indexOf(first) - 1];
   if (
@@ -153,7 +160,7 @@ function isCovered(first: Hold, holds: readonly Hold[]): boolean {
 }
 
 /** Returns the one or two main causes. Recovery steps follow from a failure, so they are listed after it, and only if they took longer. */
-function mainOf(causes: readonly CostCause[], earliest?: CostCause): CostCause[] {
+function mainOf(causes: readonly DisruptionCause[], earliest?: DisruptionCause): DisruptionCause[] {
   const [first, ...rest] = causes.toSorted(
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,
   );

@@ -1,12 +1,12 @@
 import { EMPTY, pushed } from '../../base/lists.ts';
 import type { RegionId } from '../../model/ids.ts';
-import type { MessageName, RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
+import type { RaftMessageRef, RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Delivery } from '../../sim/item.ts';
-import type { Prospect } from '../../sim/prospects.ts';
+import type { DeliveryForecast } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
-import { isRefused, marksOf, raftLabel } from '../servers/flights.ts';
+import { isRefused, flightFlagsOf, raftLabel } from '../servers/flights.ts';
 
 const BATCHES_KEPT = 512;
 /** The most messages returned per Region. The page shows one exchange at a time in a Region's column, so a few are enough to choose from. */
@@ -17,14 +17,14 @@ const ROWS_MAX = 400;
  * The most recent Raft batches that were delivered, held up or dropped. A message is in flight for about a millisecond, so frames alone
  * would miss most.
  */
-export class Delivered {
+export class RecentRaftBatches {
   private readonly batches: Delivery[] = [];
-  private readonly prospects: Prospect[] = [];
+  private readonly prospects: DeliveryForecast[] = [];
   private readonly refused: (readonly RegionRaftMessage[])[] = [];
   private count = 0;
 
   /** Records a batch. Call before the receiver handles it. */
-  note(delivery: Delivery, prospect: Prospect, world: World): void {
+  note(delivery: Delivery, prospect: DeliveryForecast, world: World): void {
     if (delivery.message.kind !== 'raft.batch') return;
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
@@ -40,7 +40,7 @@ export class Delivered {
   }
 
   /** Returns the content of a Raft message that is in flight or was recently recorded; null otherwise. */
-  contentOf({ seq, region, label }: MessageName, world: World): RaftMessageContent | null {
+  contentOf({ seq, region, label }: RaftMessageRef, world: World): RaftMessageContent | null {
     const delivery =
       world.flight(seq) ?? this.batches.find((each, slot) => slot < this.count && each.seq === seq);
     const items = delivery?.message.kind === 'raft.batch' ? (delivery.message as RaftBatch).items : [];
@@ -69,7 +69,7 @@ export class Delivered {
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
-      const marks = marksOf(this.prospects[i % BATCHES_KEPT] as Prospect);
+      const marks = flightFlagsOf(this.prospects[i % BATCHES_KEPT] as DeliveryForecast);
       const refused = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;

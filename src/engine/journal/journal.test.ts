@@ -3,13 +3,13 @@ import type { WriteEnding } from '../../model/request.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { commandAt, coreAt, NO_CHANGEFEED, scriptsOn, tinyScenario } from '../causes/testing.ts';
+import { commandAt, coreAt, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from '../causes/testing.ts';
 import { AgeLog } from '../figures/age-log.ts';
 import { Meter } from '../figures/meter.ts';
 import { Journal } from './journal.ts';
 import { recordOf } from './testing.ts';
 
-const atStart = scriptsOn(tinyScenario(NO_CHANGEFEED), 0);
+const atStart = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), 0);
 
 /** A write's start and latency in µs, and how it ended; null while it is under way. */
 type Write = readonly [at: number, us: number, how?: WriteEnding | null];

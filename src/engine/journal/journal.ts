@@ -1,22 +1,22 @@
 import { hasFailed, latencyOf } from '../../model/journal.ts';
-import type { CopyRow, JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { ReplicatedRow, JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
 import { WriteLog } from './write-log.ts';
-import type { Place } from './write-log.ts';
+import type { RunPosition } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
 import { Meter } from '../figures/meter.ts';
-import { measure } from '../../model/figure-table.ts';
+import { computeFigures } from '../../model/figure-table.ts';
 import type { LagId, LagWaterfall, WriteId } from '../../model/waterfall.ts';
-import type { Cost } from '../../model/cost.ts';
+import type { Disruption } from '../../model/cost.ts';
 import type { AgeLog } from '../figures/age-log.ts';
 import { lagRows } from '../waterfall/lag.ts';
 import { CauseLog } from './cause-log.ts';
-import type { Track } from './cause-log.ts';
+import type { CauseTrack } from './cause-log.ts';
 import { outagesOf, spikesOf } from './costs.ts';
-import { slowestOf } from './slowest.ts';
+import { slowestWritesLine } from './slowest.ts';
 
 /** The most writes sent for the chart. More dots than this would merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -35,7 +35,7 @@ type Numbered<T> = T & { readonly n: TraceRecord['n'] };
  */
 export class Journal {
   private readonly causes = new CauseLog();
-  private copies: Numbered<CopyRow>[] = [];
+  private copies: Numbered<ReplicatedRow>[] = [];
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 
   constructor(
@@ -122,7 +122,7 @@ export class Journal {
     return null;
   }
 
-  costs(from: SimTime, to: SimTime): Cost[] {
+  costs(from: SimTime, to: SimTime): Disruption[] {
     return this.causes.tracks.flatMap((track) => {
       const log = this.lagOf(track);
       return log === undefined ? outagesOf(track, from, to) : spikesOf(track, log, from, to);
@@ -131,7 +131,7 @@ export class Journal {
 
   /** Returns the journal for a time range. Its metrics and costs count from `shownFrom`. */
   window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
-    const { writeP50Ms, failedWrites } = measure(
+    const { writeP50Ms, failedWrites } = computeFigures(
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
     );
     const writes = this.writes.between(from, to);
@@ -144,7 +144,7 @@ export class Journal {
       ...sampleOf(writes, { from: shownFrom, to }, this.waitsUs),
       keptFrom: this.writes.keptFrom,
       figures: { writeP50Ms, failedWrites },
-      slowest: slowestOf(
+      slowest: slowestWritesLine(
         writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs),
         SLOWEST.everyUs / strideFor(SLOWEST.points * SLOWEST.everyUs, shownUs),
       ),
@@ -156,13 +156,13 @@ export class Journal {
     };
   }
 
-  private lagOf({ of, id }: Track): AgeLog | undefined {
+  private lagOf({ of, id }: CauseTrack): AgeLog | undefined {
     if (of === 'view') return this.meter.views.get(id);
     return of === 'changefeed' ? this.meter.changefeeds.get(id) : undefined;
   }
 }
 
-function placeOf({ world, watch }: Run): Place {
+function placeOf({ world, watch }: Run): RunPosition {
   return { records: world.traceLength, writes: watch.service.events };
 }
 

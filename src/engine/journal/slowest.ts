@@ -7,7 +7,10 @@ const LONE_PEAK = 1.5;
  * Returns the points of a line through the slowest writes: the slowest that ended in each interval of `bucketUs`. It also includes the
  * writes right before and after an isolated peak, since a slope to the next point would suggest that the writes under it were slow.
  */
-export function slowestOf(writes: readonly Pick<WriteRow, 'at' | 'until'>[], bucketUs: number): LagPoint[] {
+export function slowestWritesLine(
+  writes: readonly Pick<WriteRow, 'at' | 'until'>[],
+  bucketUs: number,
+): LagPoint[] {
   const ended = writes
     .flatMap(({ at, until }) => (until === null ? [] : { at: until, us: until - at }))
     .sort((a, b) => a.at - b.at);

@@ -9,7 +9,7 @@ import type { Delivery } from '../../sim/item.ts';
 import type { Process } from '../../sim/process.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
 import { AgeLog } from '../figures/age-log.ts';
-import { Track } from './cause-log.ts';
+import { CauseTrack } from './cause-log.ts';
 
 /** Test helpers that build records, messages and lags. */
 
@@ -29,7 +29,7 @@ export function recordOf(at: SimTime, event: PartialEvent, more: Partial<TraceRe
 }
 
 /** A Raft message of term 1 that carries nothing but `fields`. */
-export function raftOf(type: RaftMessage['type'], fields: object = {}): RaftMessage {
+export function raftMessageOf(type: RaftMessage['type'], fields: object = {}): RaftMessage {
   const empty = { term: 1, index: 0, commit: 0, entries: [], snapshot: null, reject: false };
   return stub<RaftMessage>({ type, ...empty, ...fields });
 }
@@ -56,19 +56,19 @@ export function causeSince(sinceMs: number, says: CauseStatement, more: Partial<
 }
 
 /** A cause that every sample finds between two times in ms. */
-export type Held = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
+export type SampledCause = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
 /** The time at which the checkpoint advances, and its age afterwards, in ms. */
-export type Step = readonly [at: number, age: number];
+export type CheckpointStep = readonly [at: number, age: number];
 
 const [BOUND_US, STEP_US] = [4_000 * US_PER_MS, 1_000 * US_PER_MS];
-const BIRTH: Step = [100, 100];
+const BIRTH: CheckpointStep = [100, 100];
 
 /** Checkpoint steps with which the lag peaks at 1.5 s every second. That is known as the normal lag from 3 s on. */
-export const CALM = [1_000, 2_000, 3_000, 4_000].map((at): Step => [at, 500]);
+export const HEALTHY_STEPS = [1_000, 2_000, 3_000, 4_000].map((at): CheckpointStep => [at, 500]);
 
 /** Builds a lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
-export function sampledLag(untilMs: number, steps: readonly Step[], ...holds: Held[]) {
-  const [track, log] = [new Track('view', 'v'), new AgeLog()];
+export function sampledLag(untilMs: number, steps: readonly CheckpointStep[], ...holds: SampledCause[]) {
+  const [track, log] = [new CauseTrack('view', 'v'), new AgeLog()];
   for (let at = 100; at <= untilMs; at += 100) {
     const [previous, now] = [(at - 100) * US_PER_MS, at * US_PER_MS];
     const step = [BIRTH, ...steps].find(([when]) => when === at);

@@ -22,7 +22,7 @@ interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'i
 }
 
 /** A position in a run, as the number of trace records and write events before it. */
-export interface Place {
+export interface RunPosition {
   readonly records: number;
   readonly writes: number;
 }
@@ -75,7 +75,7 @@ export class WriteLog {
   }
 
   /** Discards everything from the given position on. */
-  truncate({ records, writes }: Place): void {
+  truncate({ records, writes }: RunPosition): void {
     this.events = writes;
     while ((this.entries.at(-1)?.first ?? -1) >= writes) this.entries.pop();
     this.open.clear();
@@ -88,7 +88,7 @@ export class WriteLog {
   }
 
   /** Returns a new log with the writes that were under way at `place`. */
-  branch(place: Place): WriteLog {
+  branch(place: RunPosition): WriteLog {
     const log = new WriteLog();
     log.entries = this.entries
       .filter(({ first, until, last }) => first < place.writes && (until === null || last >= place.writes))

@@ -8,12 +8,12 @@ import { isStuck } from '../../model/outcome.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { formatAction, formatTimed } from '../../scenario/actions/index.ts';
-import { actionsOf } from '../../scenario/layouts/failures.ts';
+import { failureActionsOf } from '../../scenario/layouts/failures.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { regionCount } from '../../scenario/layouts/layout.ts';
-import { loaded } from '../../scenario/layouts/runs.ts';
+import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import type { LayoutJob } from '../../scenario/layouts/runs.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
@@ -22,7 +22,7 @@ import { AckedWrites } from './writes.ts';
 /** An operator is needed if, at the end of the run, some Region has accepted no write for this long. */
 const STOPPED_US = 20 * US_PER_S;
 const SETTLED_US = 10 * US_PER_S;
-/** How long an operator's remedy may take (`STEP_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
+/** How long an operator's remedy may take (`STEP_DISPLAY_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
 const STEP_US = 60 * US_PER_S;
 const AFTER_STEP_US = 5 * US_PER_S;
 
@@ -34,18 +34,20 @@ export function playFailure(
   job: LayoutJob,
   failure: LayoutFailure,
 ): Result<{ run: FailureRun; outcome: Outcome }> {
-  const built = createEngine(loaded(job, failure.from, WATCHED_UNTIL + STEP_US), { history: false });
+  const built = createEngine(scenarioWithLoad(job, failure.from, WATCHED_UNTIL + STEP_US), {
+    history: false,
+  });
   if (!built.ok) return built;
   const engine = built.value;
   const writes = new AckedWrites(engine.doc);
   engine.onRecord = (record) => writes.note(record);
   engine.expectCommands(true);
   engine.advance(FAILS_AT);
-  for (const action of actionsOf(job.layout, failure, engine.frame())) {
+  for (const action of failureActionsOf(job.layout, failure, engine.frame())) {
     const done = engine.act(action);
     // Killing an empty zone is refused, but the zone counts as lost all the same.
     if (!done.ok && action.do !== 'killAz')
-      return fail(`${formatAction(action)}: ${put(done.error, english)}`);
+      return fail(`${formatAction(action)}: ${formatStatement(done.error, english)}`);
   }
   engine.advance(WATCHED_UNTIL);
   const frame = engine.frame();

@@ -1,22 +1,22 @@
 import { fail, ok } from '../../base/result.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { FAILS_AT } from '../../model/layouts.ts';
-import type { ReadsRun, RestRun } from '../../model/layouts.ts';
+import type { ReadsRun, HealthyRun } from '../../model/layouts.ts';
 import type { Report } from '../../model/report.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import { failuresOf } from '../../scenario/layouts/failures.ts';
-import { loaded, READS_RUN, readsScenario, restRun } from '../../scenario/layouts/runs.ts';
-import type { LayoutAnswer, LayoutJob } from '../../scenario/layouts/runs.ts';
+import { scenarioWithLoad, READS_RUN_ID, readsScenario, healthyRunId } from '../../scenario/layouts/runs.ts';
+import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { createEngine } from '../engine.ts';
 import { playFailure } from './failure.ts';
 import { AckedWrites } from './writes.ts';
 
 /** Plays one run of a layout. A failure means that the layout cannot be run, and says why in one line. */
-export function playLayoutJob(job: LayoutJob): LayoutAnswer {
+export function playLayoutJob(job: LayoutJob): LayoutJobResult {
   const failure = failuresOf(job.layout).find(({ id }) => id === job.run);
   if (failure !== undefined) return playFailure(job, failure);
-  if (job.run === READS_RUN) return playReads(job);
-  const zone = job.layout.cluster.azs.find(({ id }) => restRun(id) === job.run);
+  if (job.run === READS_RUN_ID) return playReads(job);
+  const zone = job.layout.cluster.azs.find(({ id }) => healthyRunId(id) === job.run);
   return zone === undefined ? fail(`there is no failure ${job.run}`) : playRest(job, zone.id);
 }
 
@@ -24,8 +24,8 @@ export function playLayoutJob(job: LayoutJob): LayoutAnswer {
  * Measures a healthy layout with its clients in `zone`. The run's first half is left out, since it has the elections and opens the
  * accounts.
  */
-function playRest(job: LayoutJob, zone: ZoneId): LayoutAnswer {
-  const built = createEngine(loaded(job, zone, 2 * FAILS_AT), { history: false });
+function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
+  const built = createEngine(scenarioWithLoad(job, zone, 2 * FAILS_AT), { history: false });
   if (!built.ok) return built;
   const engine = built.value;
   engine.advance(FAILS_AT);
@@ -44,7 +44,7 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutAnswer {
       );
     return writes.count === 0 ? null : Math.round((bytes(after) - bytes(before)) / writes.count);
   };
-  const run: RestRun = {
+  const run: HealthyRun = {
     is: 'rest',
     violated: after.outcome.safety.violated,
     writeMs: writes.medianMs(FAILS_AT, Infinity),
@@ -54,7 +54,7 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutAnswer {
   return ok({ run, outcome: after.outcome });
 }
 
-function playReads(job: LayoutJob): LayoutAnswer {
+function playReads(job: LayoutJob): LayoutJobResult {
   const scenario = readsScenario(job);
   const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;

@@ -4,23 +4,23 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { ClientDo } from '../../systems/client/index.ts';
 import type { World } from '../../sim/world.ts';
-import type { Stage } from '../actions/handler.ts';
+import type { ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 import { isSettled } from '../outcome/rest.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { CLIENT, clientActor, clients } from '../servers/clients.ts';
-import { isGivenUp, pdOf } from '../servers/pd.ts';
-import { appliedInAll, unequalRegions } from '../servers/replicas.ts';
+import { isStoreGivenUp, pdOf } from '../servers/pd.ts';
+import { sumOfAppliedIndexes, unequalRegions } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
-import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
+import { answersProbe, type Probe, probesOf, readProbesOf, requestOf } from './probes.ts';
 
 /** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
 
 /** What `expectRecovery` still waits for. Immutable: each change makes a new object. */
-export interface Demand {
+export interface RecoveryDemand {
   /** The probes that have no answer yet. */
   readonly probes: readonly Probe[];
   /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
@@ -30,13 +30,13 @@ export interface Demand {
   readonly patienceUs: number;
 }
 
-export function demandRecovery({ scenario, world, standing, progress }: Stage): void {
+export function demandRecovery({ scenario, world, standing, progress }: ActionContext): void {
   // Send no probes after a disaster, whose recovery has its own, and no writes after a switchover, when the former upstream cluster takes
   // none.
   const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
   const mayWrite = (standing.failover?.switched ?? null) === null;
   const probes = regions.flatMap(({ region }) => [
-    ...readsOf(region, progress.keysWritten),
+    ...readProbesOf(region, progress.keysWritten),
     ...probesOf(region, scenario, mayWrite),
   ]);
   // An exponential backoff is at most as long as the failure before it, and so as the run so far.
@@ -45,9 +45,9 @@ export function demandRecovery({ scenario, world, standing, progress }: Stage): 
   send(probes, world);
 }
 
-export function followDemand(demand: Demand, event: TraceEvent): Demand {
-  return demand.probes.some((probe) => answers(event, probe))
-    ? { ...demand, probes: demand.probes.filter((probe) => !answers(event, probe)) }
+export function followDemand(demand: RecoveryDemand, event: TraceEvent): RecoveryDemand {
+  return demand.probes.some((probe) => answersProbe(event, probe))
+    ? { ...demand, probes: demand.probes.filter((probe) => !answersProbe(event, probe)) }
     : demand;
 }
 
@@ -55,12 +55,12 @@ export function followDemand(demand: Demand, event: TraceEvent): Demand {
  * Call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that is slow but makes progress has no verdict
  * yet.
  */
-export function judgeDemand(demand: Demand, run: Run): Demand | null {
+export function judgeDemand(demand: RecoveryDemand, run: Run): RecoveryDemand | null {
   const { world, conductor, watch } = run;
   const why = whyNotRecovered(demand, run);
   // Applied entries count as progress, since a replica that is far behind may take long to catch up.
   const steps =
-    watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? appliedInAll(why[1], world) : 0);
+    watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? sumOfAppliedIndexes(why[1], world) : 0);
   // A rolling restart may legitimately wait a minute for each store whose leaders cannot leave.
   const isProgressing =
     steps !== demand.steps ||
@@ -94,7 +94,7 @@ function send(probes: readonly Probe[], world: World): void {
   }
 }
 
-function whyNotRecovered({ probes: [probe] }: Demand, run: Run): ViolationStatement | null {
+function whyNotRecovered({ probes: [probe] }: RecoveryDemand, run: Run): ViolationStatement | null {
   const { world, conductor, watch } = run;
   if (isSettled(run)) {
     const [unequal] = conductor.lost ? [] : unequalRegions(world);
@@ -122,7 +122,7 @@ function leakIn({ world, conductor }: Run): ViolationStatement | null {
 function unhealedIn({ world, conductor }: Run): string | undefined {
   if (conductor.lost) return conductor.faults[0]?.id;
   const away = [...world.allProcesses()].find(
-    (process) => process.health !== 'up' && hasDisk(process) && !isGivenUp(process.id, world),
+    (process) => process.health !== 'up' && hasDisk(process) && !isStoreGivenUp(process.id, world),
   );
   return (
     conductor.faults[0]?.id ??

@@ -49,7 +49,7 @@ export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, may
 }
 
 /** Returns a read of each of `keys` in the Region. Otherwise data lost after the workload's last read would go unnoticed. */
-export function readsOf(region: Region, keys: ReadonlySet<string>): Probe[] {
+export function readProbesOf(region: Region, keys: ReadonlySet<string>): Probe[] {
   return [...keys]
     .filter((key) => rangeContains(region, encodeRawKey(key)))
     .map((key) => ({ region: region.id, key, op: isTableKey(encodeRawKey(key)) ? 'read' : 'get' }));
@@ -68,7 +68,7 @@ export function requestOf({ op, key }: Probe): OpSpec {
   return txn;
 }
 
-export function answers(event: TraceEvent, { op, key }: Probe): boolean {
+export function answersProbe(event: TraceEvent, { op, key }: Probe): boolean {
   if (event.kind === 'client.acked') return event.op === op && event.key === key;
   if (event.kind === 'txn.read') {
     const value = event.values[event.keys.indexOf(key)];

@@ -1,6 +1,6 @@
 import type { AlertGauge } from '../../model/frame.ts';
 import type { FamilyName, Sample } from './families.ts';
-import type { Series, Window } from './window.ts';
+import type { Series, ScrapeWindow } from './window.ts';
 
 /** An alert rule of TiCDC 8.5 (tiflow: metrics/alertmanager/ticdc.rules.yml). */
 export interface AlertRule {
@@ -11,7 +11,7 @@ export interface AlertRule {
   readonly forS: number;
   readonly summary: string;
   /** Evaluates `expr` without Prometheus. The rule holds for each returned reading that satisfies `comparison` with `threshold`. */
-  readonly reads: (window: Window) => readonly Reading[];
+  readonly reads: (window: ScrapeWindow) => readonly Reading[];
   readonly comparison: AlertGauge['comparison'];
   readonly threshold: number;
 }
@@ -115,23 +115,27 @@ export const ALERT_RULES: readonly AlertRule[] = [
   },
 ];
 
-export function holds({ comparison, threshold }: AlertRule, value: number): boolean {
+export function alertConditionHolds({ comparison, threshold }: AlertRule, value: number): boolean {
   if (comparison === '<') return value < threshold;
   return (comparison !== '==' && value > threshold) || (comparison !== '>' && value === threshold);
 }
 
 /** The ownership rate, summed over all captures; empty if no capture has been scraped twice. */
-function ownership(window: Window): readonly Reading[] {
+function ownership(window: ScrapeWindow): readonly Reading[] {
   const rates = window.rates('ticdc_owner_ownership_counter', 240);
   return rates.length === 0 ? [] : [{ labels: {}, value: rates.reduce((total, rate) => total + rate, 0) }];
 }
 
 /** Applies `measure` to the last minute of each series, like PromQL's `measure(name[1m])`. */
-function over(name: FamilyName, window: Window, measure: (series: Series) => number): readonly Reading[] {
+function over(
+  name: FamilyName,
+  window: ScrapeWindow,
+  measure: (series: Series) => number,
+): readonly Reading[] {
   return window.last(name, 60).map((series) => ({ labels: series.labels, value: measure(series) }));
 }
 
-function instancesWithSome(name: FamilyName, window: Window): readonly (string | undefined)[] {
+function instancesWithSome(name: FamilyName, window: ScrapeWindow): readonly (string | undefined)[] {
   return window
     .newest(name)
     .filter(({ value, labels }) => value > 0 && labels['status'] !== 'unresolved')

@@ -1,11 +1,11 @@
 import type { AlertGauge, AlertRow } from '../../model/frame.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
-import { ALERT_RULES, holds } from './alert-rules.ts';
+import { ALERT_RULES, alertConditionHolds } from './alert-rules.ts';
 import type { Collector } from './collector.ts';
 import { labelsText } from './families.ts';
 import type { Scrape } from './families.ts';
-import { Window } from './window.ts';
+import { ScrapeWindow } from './window.ts';
 
 /** Prometheus's interval for scrapes and rule evaluation in seconds, as TiDB's tools configure it. */
 export const SCRAPE_S = 15;
@@ -17,7 +17,7 @@ export const SCRAPE_S = 15;
  *     scrape ──▶ window ──holds──▶ pending ──for `forS`──▶ firing
  */
 export class Alerts {
-  private window = new Window();
+  private window = new ScrapeWindow();
   /** For each rule and series whose condition holds, the time of the scrape since which it has held. */
   private since = new Map<string, number>();
   private scrapes = 0;
@@ -67,7 +67,7 @@ export class Alerts {
       const readings = rule.reads(this.window);
       let longest: { readonly value: number; readonly heldS: number } | null = null;
       for (const { labels, value } of readings) {
-        if (!holds(rule, value)) continue;
+        if (!alertConditionHolds(rule, value)) continue;
         const series = labelsText(labels);
         const id = `${alert}${series}`;
         const begun = this.since.get(id) ?? now;

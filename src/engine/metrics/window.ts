@@ -17,7 +17,7 @@ export interface Series {
 const KEPT_S = 240;
 
 /** The metric values of the last few minutes, kept as Prometheus does, for the alert rules to read. */
-export class Window {
+export class ScrapeWindow {
   private series = new Map<FamilyName, ReadonlyMap<string, Series>>();
   private now = 0;
 
@@ -67,8 +67,8 @@ export class Window {
     });
   }
 
-  clone(): Window {
-    const copy = new Window();
+  clone(): ScrapeWindow {
+    const copy = new ScrapeWindow();
     copy.series = new Map(this.series);
     copy.now = this.now;
     return copy;

@@ -1,27 +1,27 @@
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 
-import type { Figures } from '../../model/experiment.ts';
+import type { ExperimentFigures } from '../../model/experiment.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
-import { PAIRS } from '../../model/outcome.ts';
+import { PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { partingOf } from '../../scenario/document/parting.ts';
+import { firstDivergenceOf } from '../../scenario/document/parting.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { differencesOf, harmOf, repeatedIn, withFailures } from './effects.ts';
-import type { Harm } from './effects.ts';
-import { measure } from '../../model/figure-table.ts';
+import { differencesOf, checkDifferences, repeatedEffects, withFailedWrites } from './effects.ts';
+import type { CheckTotals } from './effects.ts';
+import { computeFigures } from '../../model/figure-table.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import { attach, Meter } from '../figures/meter.ts';
+import { attachMeter, Meter } from '../figures/meter.ts';
 import { ReadsMeter } from '../reads/index.ts';
 
 /** A scenario with the result of its run. Both a report and a frame have these fields. */
 export interface ComparedRun {
   readonly scenario: ScenarioDoc;
-  readonly checks: Harm['checks'];
+  readonly checks: CheckTotals['checks'];
   readonly outcome: Pick<Outcome, 'atMs' | 'lost'>;
 }
 
@@ -45,7 +45,7 @@ export class Comparison {
   /** Starts a comparison. Fails if a cluster cannot be built. */
   static of(a: ComparedRun, b: ComparedRun): Result<Comparison> {
     const until = Math.round(Math.max(a.outcome.atMs, b.outcome.atMs) * US_PER_MS);
-    const harm = harmOf(
+    const harm = checkDifferences(
       { checks: a.checks, lost: a.outcome.lost },
       { checks: b.checks, lost: b.outcome.lost },
     );
@@ -60,44 +60,44 @@ export class Comparison {
   advance(itemsMax: number): boolean {
     this.itemsMax = itemsMax;
     const step = this.effects === null ? this.work.next() : null;
-    if (step?.done === true) this.effects = [...this.harm, ...withFailures(step.value, this.figures)];
+    if (step?.done === true) this.effects = [...this.harm, ...withFailedWrites(step.value, this.figures)];
     return this.effects !== null;
   }
 
   private *compare(): Generator<void, readonly Effect[]> {
     const [a, b] = this.runs;
-    const from = partingOf(a.scenario, b.scenario);
+    const from = firstDivergenceOf(a.scenario, b.scenario);
     if (from > this.until) return [];
-    const shared = from > 0 ? attach(new Meter(a), a) : null;
+    const shared = from > 0 ? attachMeter(new Meter(a), a) : null;
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
     const waitsUs = Math.max(a.watch.patience.waitsUs, b.watch.patience.waitsUs);
     let left: readonly Effect[] = [];
-    for (let pair = 0; pair < PAIRS && (pair === 0 || left.length > 0); pair++) {
+    for (let pair = 0; pair < PAIRS_TO_CONFIRM && (pair === 0 || left.length > 0); pair++) {
       const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
       const differences = differencesOf(
         yield* this.measure(a.clone(), pair, shared),
         yield* this.measure(other, pair, shared),
         waitsUs,
       );
-      left = pair === 0 ? differences : repeatedIn(left, differences);
+      left = pair === 0 ? differences : repeatedEffects(left, differences);
     }
     return left;
   }
 
   /** Plays one run of a pair and returns its metrics. `shared` has recorded the beginning that both runs have in common. */
-  private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, Figures> {
+  private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, ExperimentFigures> {
     if (pair > 0) run.world.reroll(pair);
     const from = shared === null ? 0 : run.world.now + 1;
     shared?.truncate(run);
-    const meter = attach(shared ?? new Meter(run), run);
+    const meter = attachMeter(shared ?? new Meter(run), run);
     meter.sample(run);
     const reads = hasReaders(run.scenario) ? new ReadsMeter(run) : null;
     run.onSampled = () => void reads?.sample();
     while (run.advance(this.until, this.itemsMax) >= this.itemsMax) yield;
     const { now } = run.world;
-    if (pair === 0) this.figures.push(measure(meter.stretch(run, 0, now)));
+    if (pair === 0) this.figures.push(computeFigures(meter.stretch(run, 0, now)));
     return { ...meter.figures(run, from, now), ...(reads && { readers: reads.sample() }) };
   }
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { lighter, storyOf } from '../testing.ts';
-import { bare, deliveryOf, played, sentencesOf } from './testing.ts';
+import { withLighterLoad, storyOf } from '../testing.ts';
+import { storyWithoutCommands, deliveryOf, playToEnd, sentencesOf } from './testing.ts';
 
 test('ordinary lag under load is no warning', () => {
-  const report = played(bare('ckpt-whole-way', 12)).report();
+  const report = playToEnd(storyWithoutCommands('ckpt-whole-way', 12)).report();
   expect(report).toMatchObject({ outcome: { result: 'ok' }, warnings: [], notJudged: [] });
   expect(report.outcome.delivery.map(({ state }) => state)).toEqual(Array(5).fill('following'));
 });
 
 test('a changefeed without captures is behind, and has the lag of the report', () => {
-  const report = played(bare('first-light', 15), [
+  const report = playToEnd(storyWithoutCommands('first-light', 15), [
     '3s kill process=capture-a',
     '3s kill process=capture-b',
   ]).report();
@@ -25,15 +25,17 @@ test('a changefeed without captures is behind, and has the lag of the report', (
 });
 
 test('before its first checkpoint a changefeed lags by its age', () => {
-  const { outcome } = played(lighter(bare('txn-bank', 8), 10), ['0.1s kill process=capture-a']).report();
+  const { outcome } = playToEnd(withLighterLoad(storyWithoutCommands('txn-bank', 8), 10), [
+    '0.1s kill process=capture-a',
+  ]).report();
   expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'behind', starting: true, lacking: null });
   expect(deliveryOf(outcome, 'cf-1').lagMs).toBeGreaterThan(5_000);
 });
 
 test('one that has failed says since when and why', () => {
   const create = '12s createChangefeed changefeed=cf-2 startTs=1s sink=blackhole://';
-  const { outcome, warnings } = played(
-    bare('collected-too-early', 25),
+  const { outcome, warnings } = playToEnd(
+    storyWithoutCommands('collected-too-early', 25),
     [create],
     ['stopWhenDrained=false'],
   ).report();
@@ -45,8 +47,8 @@ test('one that has failed says since when and why', () => {
 });
 
 test('one that restarts for ever says since when and why', () => {
-  const { outcome } = played(
-    lighter(bare('sql-sink', 135), 5),
+  const { outcome } = playToEnd(
+    withLighterLoad(storyWithoutCommands('sql-sink', 135), 5),
     ['2s kill process=mysql-1'],
     ['workload[0].endAtUs=3s'],
   ).report();
@@ -57,13 +59,15 @@ test('one that restarts for ever says since when and why', () => {
 });
 
 test('views are behind when their own cluster stops', () => {
-  const { outcome } = played(bare('ckpt-whole-way', 12), ['3s kill process=mv-meta']).report();
+  const { outcome } = playToEnd(storyWithoutCommands('ckpt-whole-way', 12), [
+    '3s kill process=mv-meta',
+  ]).report();
   expect(outcome.result).toBe('degraded');
   expect(sentencesOf(outcome)).toContain('Four views are 10.6 s old, although their changefeed follows.');
 });
 
 test('views are not blamed for a protocol that they cannot read', () => {
-  const report = played(bare('ckpt-view-fails', 9), [
+  const report = playToEnd(storyWithoutCommands('ckpt-view-fails', 9), [
     '2s pauseChangefeed changefeed=cf-1',
     '2.5s updateChangefeed changefeed=cf-1 sink=kafka://kafka-1:9092/bank?protocol=open-protocol',
     '3s resumeChangefeed changefeed=cf-1',
@@ -78,7 +82,7 @@ test('skipped changes are lost', () => {
     '2s pauseChangefeed changefeed=cf-1',
     '3s resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now',
   ];
-  const { outcome } = played(lighter(bare('sql-sink', 10), 5), script).report();
+  const { outcome } = playToEnd(withLighterLoad(storyWithoutCommands('sql-sink', 10), 5), script).report();
   expect(outcome.result).toBe('degraded');
   expect(deliveryOf(outcome, 'cf-1').lost).toBeGreaterThan(0);
 });
@@ -105,7 +109,11 @@ describe('a former writer leaves wrong rows in a database', () => {
       '1s createChangefeed changefeed=cf-2 sink=blackhole://',
       '2s pauseChangefeed changefeed=cf-2',
     ];
-    const report = played(bare('sql-sink', 16), [...faults, ...other], settings('5500000')).report();
+    const report = playToEnd(
+      storyWithoutCommands('sql-sink', 16),
+      [...faults, ...other],
+      settings('5500000'),
+    ).report();
     expect(report).toMatchObject({
       ok: false,
       drained: false,
@@ -115,7 +123,7 @@ describe('a former writer leaves wrong rows in a database', () => {
   });
 
   test('under endless load they count as wrong', () => {
-    const { outcome } = played(bare('sql-sink', 11.5), faults, settings('0')).report();
+    const { outcome } = playToEnd(storyWithoutCommands('sql-sink', 11.5), faults, settings('0')).report();
     expect(outcome.result).toBe('degraded');
     expect(deliveryOf(outcome, 'cf-1').wrong).toBeGreaterThan(0);
   });
@@ -127,7 +135,7 @@ test('the second cluster is compared once its own changefeed has caught up', () 
     '0.2s createChangefeed changefeed=cf-2 sink=blackhole://',
     '0.4s pauseChangefeed changefeed=cf-2',
   ];
-  const { drained, checks } = played(story, other).report();
+  const { drained, checks } = playToEnd(story, other).report();
   expect(drained).toBe(false);
   expect(checks.find(({ id }) => id === 'downstream-equality')?.evaluations).toBeGreaterThan(0);
 });
@@ -135,7 +143,7 @@ test('the second cluster is compared once its own changefeed has caught up', () 
 test('a target that has missed a change is not said to have all, even once its keys are right again', () => {
   const toldWith = (off: readonly string[]) => {
     const story = storyOf('stale-leader', { rules: { off }, workload: [], stopOnViolation: false });
-    const { outcome } = played(story, ['5s put key=a value=lost', '10s put key=a value=new']).report();
+    const { outcome } = playToEnd(story, ['5s put key=a value=lost', '10s put key=a value=new']).report();
     expect(outcome).toMatchObject({ atRest: true, delivery: [{ lacking: 0, wrong: 0 }] });
     return sentencesOf(outcome);
   };

@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
-import type { Arrival } from '../../checks/index.ts';
+import type { TargetBacklog } from '../../checks/index.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
-import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -12,7 +12,7 @@ import { isLostUpstream } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
 import { changefeedCause } from '../causes/changefeed.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { stoppedViewCause, viewCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
@@ -20,21 +20,25 @@ import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import { viewPositions } from '../streaming/index.ts';
 import type { ViewPosition } from '../streaming/index.ts';
 import { isInError, usualStepUs } from './positions.ts';
-import type { Reached } from '../figures/age-log.ts';
+import type { ReachedTs } from '../figures/age-log.ts';
 
 /** A checkpoint that is this much later than its normal step has stalled. */
 const OVERDUE_US = 500_000;
 
 /** What the checks know about the contents of the changefeeds' targets. */
-export interface Compared {
-  readonly arrivals: readonly Arrival[];
+export interface TargetFindings {
+  readonly arrivals: readonly TargetBacklog[];
   readonly caveats: readonly Caveat[];
 }
 
 const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 
 /** Returns the delivery state of every changefeed requested so far, and then of every view. */
-export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new Present(run)): Delivery[] {
+export function deliveryOf(
+  run: Run,
+  { arrivals, caveats }: TargetFindings,
+  at = new RunMoment(run),
+): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
     const lag = changefeedLagUs(run, id);
@@ -66,8 +70,8 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new P
 }
 
 /** Returns the checkpoint and lag of every changefeed that has not ended. Needs no checks, so it works on copies of a run too. */
-export function changefeedLags(run: Run): Map<ChangefeedId, Reached> {
-  const lags = new Map<ChangefeedId, Reached>();
+export function changefeedLags(run: Run): Map<ChangefeedId, ReachedTs> {
+  const lags = new Map<ChangefeedId, ReachedTs>();
   for (const id of run.conductor.askedAt.keys()) {
     const ageUs = changefeedLagUs(run, id);
     if (ageUs !== null) lags.set(id, { ts: run.watch.positions.checkpointOf(id), ageUs });
@@ -75,7 +79,7 @@ export function changefeedLags(run: Run): Map<ChangefeedId, Reached> {
   return lags;
 }
 
-export function viewLags(run: Run): Map<string, Reached> {
+export function viewLags(run: Run): Map<string, ReachedTs> {
   return new Map(viewsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]));
 }
 
@@ -146,12 +150,12 @@ function lacksSomething({ watch }: Run, upTo: Ts): boolean {
 function targetOf({ watch }: Run, id: ChangefeedId): Delivery['target'] {
   const sink = parseSinkUri(watch.sinks.get(id) || DEFAULT_SINK);
   if (!sink.ok) return null;
-  return sink.value.kind === 'tikv' ? SECOND_CLUSTER : (serverOf(sink.value)?.id ?? null);
+  return sink.value.kind === 'tikv' ? DOWNSTREAM_TARGET : (serverOf(sink.value)?.id ?? null);
 }
 
 function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly Caveat[]): number {
   const concerns = ({ says }: Caveat): boolean => {
-    if (says[0] === 'damage.left-behind') return target === SECOND_CLUSTER;
+    if (says[0] === 'damage.left-behind') return target === DOWNSTREAM_TARGET;
     if (
       says[0] === 'damage.skipped' ||
       says[0] === 'damage.ddl-skipped' ||
@@ -170,7 +174,7 @@ export function lostWrites(caveats: readonly Caveat[]): number {
 }
 
 /** The number of acknowledged writes and changes that are permanently missing anywhere. */
-export function lostOf(caveats: readonly Caveat[]): number {
+export function lostChangesOf(caveats: readonly Caveat[]): number {
   return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
 }
 
@@ -186,7 +190,7 @@ function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number
   return ageUs ?? world.now - (watch.positions.viewsDefinedAt.get(path) ?? 0);
 }
 
-function viewDelivery(run: Run, view: ViewPosition, at: Present): Delivery {
+function viewDelivery(run: Run, view: ViewPosition, at: RunMoment): Delivery {
   const { id, ageUs, visibleTs, stepUs, changefeed } = view;
   const lag = viewLagUs(run, view);
   const entry: Omit<Delivery, 'cause'> = {

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { effectsBetween } from '../index.ts';
-import { engineAt, lighter, storyOf } from '../testing.ts';
-import { bare, changed, played } from './testing.ts';
+import { engineAt, withLighterLoad, storyOf } from '../testing.ts';
+import { storyWithoutCommands, changedScenario, playToEnd } from './testing.ts';
 
 /** Returns what the page's experiment finds if the action `line` is clicked. */
 function click(without: ScenarioDoc, line: string) {
-  const scenario = changed(without, [line]);
+  const scenario = changedScenario(without, [line]);
   const index = scenario.commands.findIndex(
     (command, i) => JSON.stringify(command) !== JSON.stringify(without.commands[i]),
   );
@@ -44,7 +44,7 @@ describe('a click', () => {
   });
 
   test('costs lag before the first checkpoint', () => {
-    const { effects } = click(lighter(storyOf('txn-bank'), 20), '1.2s kill process=capture-a');
+    const { effects } = click(withLighterLoad(storyOf('txn-bank'), 20), '1.2s kill process=capture-a');
     expect(effects?.map(({ figure, a, b }) => [figure, b > a])).toEqual([['lag', true]]);
   });
 
@@ -57,15 +57,15 @@ describe('a click', () => {
 
 describe('two variants', () => {
   const between = (a: ScenarioDoc, b: ScenarioDoc) => {
-    const runOf = (scenario: ScenarioDoc) => ({ ...played(scenario).report(), scenario });
+    const runOf = (scenario: ScenarioDoc) => ({ ...playToEnd(scenario).report(), scenario });
     const effects = effectsBetween(runOf(a), runOf(b));
     if (!effects.ok) throw new Error(effects.error);
     return effects.value;
   };
 
   test('a cut link is worse, although its percentiles are better', () => {
-    const calm = bare('first-light', 4);
-    const cut = changed(calm, ['1s fault id=f fault=cut-link from=client-1 to=store-2']);
+    const calm = storyWithoutCommands('first-light', 4);
+    const cut = changedScenario(calm, ['1s fault id=f fault=cut-link from=client-1 to=store-2']);
     // The gap begins with the first write that needs the link, and lasts to the end.
     expect(between(calm, cut)).toEqual([
       { figure: 'withoutService', subject: null, a: 0, b: expect.closeTo(2_954, -1) },
@@ -82,7 +82,7 @@ describe('two variants', () => {
   });
 
   test('the same scenario, and another seed, make no difference @full', () => {
-    const calm = bare('first-light', 15);
+    const calm = storyWithoutCommands('first-light', 15);
     expect([between(calm, calm), between(calm, { ...calm, seed: 99 })]).toEqual([[], []]);
   });
 

@@ -1,6 +1,6 @@
-import type { Figures, Twins } from '../../model/experiment.ts';
+import type { ExperimentFigures, PairedWrite } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { TRAFFIC_SHARE } from '../../model/outcome.ts';
+import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { readerDifferences } from './reader-effects.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
@@ -25,7 +25,7 @@ const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;
 
 /** Returns the metrics in which two runs differ by more than their thresholds, the most serious first. */
-export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[] {
+export function differencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsUs: number): Effect[] {
   const waitsMs = (WAITS_MIN * waitsUs) / US_PER_MS;
   const service = [
     ...differing('withoutService', a.withoutServiceMs, b.withoutServiceMs, waitsMs, SERVICE_SHARE),
@@ -50,7 +50,7 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
 }
 
 /** True if all of a run's writes are slow. Such a run has no quick writes to compare, so a short gap would hide that it is slow. */
-function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: Figures): boolean {
+function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: ExperimentFigures): boolean {
   return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
 }
 
@@ -64,7 +64,7 @@ function differing(
   return a !== null && b !== null && differ(a, b, least, share) ? [{ figure, subject: null, a, b }] : [];
 }
 
-function lagDifferences(a: Figures, b: Figures): Effect[] {
+function lagDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.lags
     .flatMap(({ id, worstUs }): Effect[] => {
       const otherUs = a.lags.find((each) => each.id === id)?.worstUs ?? worstUs;
@@ -76,7 +76,11 @@ function lagDifferences(a: Figures, b: Figures): Effect[] {
 }
 
 /** Returns the difference in mean latency, unless the faster run also has more failed writes, which is no gain. */
-function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quickWriteMs'): Effect[] {
+function latencyDifferences(
+  a: ExperimentFigures,
+  b: ExperimentFigures,
+  mean: 'meanWriteMs' | 'quickWriteMs',
+): Effect[] {
   const leavesOut = mean === 'quickWriteMs' && a.waitedWrites + b.waitedWrites > 0;
   return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE)
     .filter((effect) => (effect.b - effect.a) * (b.failedWrites - a.failedWrites) >= 0)
@@ -84,14 +88,14 @@ function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quick
 }
 
 /** If there is any effect, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
-export function withFailures(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
+export function withFailedWrites(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
   const failures = differing('failedWrites', a?.failedWrites ?? null, b?.failedWrites ?? null, 0, 0);
   return effects.length === 0
     ? []
     : [...effects.filter(({ figure }) => figure !== 'failedWrites'), ...failures];
 }
 
-function restartDifferences(a: Figures, b: Figures): Effect[] {
+function restartDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.restarts.flatMap(({ id, views }): Effect[] => {
     const other = a.restarts.find((each) => each.id === id)?.views ?? views;
     return other === views ? [] : [{ figure: 'viewsRestarted', subject: id, a: other, b: views }];
@@ -99,9 +103,9 @@ function restartDifferences(a: Figures, b: Figures): Effect[] {
 }
 
 /** Returns the difference in cross-zone traffic, unless the cheaper run had more down or cut off, which is no gain. */
-function trafficDifferences(a: Figures, b: Figures): Effect[] {
+function trafficDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   const [x, y] = [a.crossZoneBytes, b.crossZoneBytes];
-  if (x === null || y === null || !differ(x, y, 0, TRAFFIC_SHARE)) return [];
+  if (x === null || y === null || !differ(x, y, 0, TRAFFIC_CHANGE_MIN)) return [];
   const [cheaper, dearer] = x < y ? [a, b] : [b, a];
   return cheaper.impairment > dearer.impairment
     ? []
@@ -113,7 +117,7 @@ function differ(x: number, y: number, least: number, share: number): boolean {
 }
 
 /** Returns those of `differences` that another pair of runs (`others`) shows too, in the same direction. */
-export function repeatedIn(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
+export function repeatedEffects(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
   return differences.filter(({ figure, subject, a, b }) =>
     others.some(
       (other) => other.figure === figure && other.subject === subject && other.b > other.a === b > a,
@@ -125,7 +129,7 @@ export function repeatedIn(differences: readonly Effect[], others: readonly Effe
  * Detects a shift in the latency of one Region, which is too small to show in the mean of all writes. `twins` are the matched writes of all
  * pairs of runs.
  */
-export function shiftOf(subject: string, twins: readonly Twins[]): Effect[] {
+export function latencyShiftOf(subject: string, twins: readonly PairedWrite[]): Effect[] {
   const [a, b] = meansOf(twins);
   const agrees = (without: number, withIt: number) => Math.sign(withIt - without) === Math.sign(b - a);
   const agreeing = twins.filter(({ withUs, withoutUs }) => agrees(withoutUs, withUs)).length;
@@ -134,21 +138,21 @@ export function shiftOf(subject: string, twins: readonly Twins[]): Effect[] {
   return [{ figure: 'latency', subject, a: a / US_PER_MS, b: b / US_PER_MS }];
 }
 
-function meansOf(twins: readonly Twins[]): [without: number, withIt: number] {
+function meansOf(twins: readonly PairedWrite[]): [without: number, withIt: number] {
   const mean = (side: 'withUs' | 'withoutUs') =>
     twins.reduce((sum, twin) => sum + twin[side], 0) / twins.length;
   return [mean('withoutUs'), mean('withUs')];
 }
 
 /** What the checks found in a run: the violations of each check, and the number of lost writes. */
-export interface Harm {
+export interface CheckTotals {
   readonly checks: readonly { readonly id: string; readonly violations: number }[];
   readonly lost: number;
 }
 
 /** Returns the differences in violations and lost data. These are always reported, and need no second pair of runs. */
-export function harmOf(a: Harm, b: Harm): Effect[] {
-  const violationsIn = ({ checks }: Harm, check: string) =>
+export function checkDifferences(a: CheckTotals, b: CheckTotals): Effect[] {
+  const violationsIn = ({ checks }: CheckTotals, check: string) =>
     checks.find(({ id }) => id === check)?.violations ?? 0;
   const ids = new Set([...a.checks, ...b.checks].map(({ id }) => id));
   const all = [...ids].map((id): Effect => ({

@@ -2,12 +2,12 @@ import type { RegionId, ZoneId } from '../../model/ids.ts';
 import { describeBoundary } from '../../model/key.ts';
 import type { Gap, GapCause } from '../../model/outcome.ts';
 import type { KeyRange } from '../../model/region.ts';
-import { hullOf, rangesOverlap } from '../../model/region.ts';
+import { coveringRange, rangesOverlap } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /** A {@link Gap} with encoded keys and microseconds. */
-export interface Interval extends Keys {
+export interface GapInterval extends GapKeys {
   readonly zone: ZoneId | null;
   readonly from: SimTime;
   readonly until: SimTime | null;
@@ -15,11 +15,11 @@ export interface Interval extends Keys {
   readonly lockedKey?: string;
 }
 
-export interface Keys extends KeyRange {
+export interface GapKeys extends KeyRange {
   readonly regions: readonly RegionId[];
 }
 
-export const ALL_KEYS: Keys = { startKey: '', endKey: '', regions: [] };
+export const ALL_KEYS: GapKeys = { startKey: '', endKey: '', regions: [] };
 
 /** The most closed gaps that are listed. Older ones are dropped, but their time still counts. */
 const CLOSED_MAX = 200;
@@ -29,13 +29,13 @@ const SILENCE_MARGIN = 0.1;
 /** The gaps in service that have ended, and the length of the union of all gaps. */
 export class Gaps {
   /** The gaps that have ended, sorted by their ends. */
-  private closed: Interval[] = [];
+  private closed: GapInterval[] = [];
   /** The time ranges covered by any gap, disjoint and ascending. */
   private spans: (readonly [from: SimTime, until: SimTime])[] = [];
   /** The total length of the time ranges that were dropped from `spans`. */
   private droppedUs = 0;
 
-  close(gap: Interval, now: SimTime): void {
+  close(gap: GapInterval, now: SimTime): void {
     this.cover(gap.from, now);
     mergeInto(this.closed, { ...gap, until: now }, now);
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
@@ -64,7 +64,7 @@ export class Gaps {
   }
 
   /** Returns the closed gaps together with the `open` ones, sorted by their starts. */
-  list(open: readonly Interval[], now: SimTime): Gap[] {
+  list(open: readonly GapInterval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
     for (const gap of open) mergeInto(all, gap, now);
     return all.sort((a, b) => a.from - b.from).map(gapOf);
@@ -80,14 +80,14 @@ export class Gaps {
 }
 
 /** Adds `gap`, which must end last, and merges into it the similar gaps that overlap it. */
-function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
+function mergeInto(gaps: GapInterval[], gap: GapInterval, now: SimTime): void {
   let merged = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
-    const other = gaps[i] as Interval;
+    const other = gaps[i] as GapInterval;
     if ((other.until ?? Infinity) < merged.from) break;
     if (!areAlike(other, merged)) continue;
     gaps.splice(i, 1);
-    const { startKey, endKey } = hullOf(other, merged);
+    const { startKey, endKey } = coveringRange(other, merged);
     merged = {
       ...merged,
       startKey,
@@ -115,7 +115,7 @@ export function gapCauseOf(
 }
 
 /** True if two gaps may be merged. A gap of all keys is not merged with one Region's, which it would widen to the whole key space. */
-function areAlike(a: Interval, b: Interval): boolean {
+function areAlike(a: GapInterval, b: GapInterval): boolean {
   return (
     a.zone === b.zone &&
     a.lockedKey === b.lockedKey &&
@@ -125,11 +125,11 @@ function areAlike(a: Interval, b: Interval): boolean {
   );
 }
 
-function isOfWrite({ cause }: Interval): boolean {
+function isOfWrite({ cause }: GapInterval): boolean {
   return cause === 'silence' || cause === 'wait';
 }
 
-function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: Interval): Gap {
+function gapOf({ startKey, endKey, regions, zone, from, until, cause, lockedKey }: GapInterval): Gap {
   return {
     startKey: startKey === '' ? '' : describeBoundary(startKey, 'start'),
     endKey: endKey === '' ? '' : describeBoundary(endKey, 'end'),

@@ -1,8 +1,8 @@
 import type { Delivery } from '../../model/outcome.ts';
-import { isStuck, SECOND_CLUSTER } from '../../model/outcome.ts';
+import { isStuck, DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
 import type { CaveatStatement } from '../../model/words/caveats.ts';
-import type { Standing } from '../analysis/findings.ts';
+import type { CheckResults } from '../analysis/findings.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 
@@ -11,7 +11,7 @@ const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
 export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
 
 /** Returns all damage, and everything that was not judged, whether by a check or because the run did not get far enough. */
-export function caveatsOf(run: Run, standing: Standing, delivery: readonly Delivery[]): Caveat[] {
+export function caveatsOf(run: Run, standing: CheckResults, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
   // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.
   const stuck = hasEnded ? delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)) : [];
@@ -45,14 +45,14 @@ function stoppedEarly({ state, scenario, world, conductor }: Run): Caveat[] {
   ];
 }
 
-function unfinishedRecovery(run: Run, standing: Standing): Caveat[] {
+function unfinishedRecovery(run: Run, standing: CheckResults): Caveat[] {
   const says = whyNotRecovered(run, standing);
   return says === null ? [] : [ofRun('recovery', says)];
 }
 
 function whyNotRecovered(
   { state, world, conductor, watch }: Run,
-  standing: Standing,
+  standing: CheckResults,
 ): CaveatStatement | null {
   const isAtWork = isRecovering(conductor.failover, world);
   if (standing.gaveUp !== null && !isAtWork) return ['unjudged.gave-up', standing.gaveUp];
@@ -68,7 +68,7 @@ function whyNotRecovered(
 
 /** Returns a caveat for keys that the downstream cluster still lacks. For other targets, their own check reports this. */
 function uncompared({ id, target, lacking }: Delivery): Caveat[] {
-  if (target !== SECOND_CLUSTER || lacking === null || lacking === 0) return [];
+  if (target !== DOWNSTREAM_TARGET || lacking === null || lacking === 0) return [];
   const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);
   return [
     {

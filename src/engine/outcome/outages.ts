@@ -1,12 +1,12 @@
 import { IdArray } from '../../base/id-map.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Peer, Region } from '../../model/region.ts';
-import { hasQuorum, hullOf, isVoter } from '../../model/region.ts';
+import { hasQuorum, coveringRange, isVoter } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { World } from '../../sim/world.ts';
-import { currentAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
+import { regionExistsAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
-import type { Interval } from './gaps.ts';
+import type { GapInterval } from './gaps.ts';
 
 /** A period in which a Region was stopped for longer than an election explains. */
 export interface Outage {
@@ -44,7 +44,7 @@ const APART_MAX = 8;
 export class Outages {
   all: readonly Outage[] = [];
   /** The open gaps of the Regions that are stopped now. */
-  gaps: readonly Interval[] = [];
+  gaps: readonly GapInterval[] = [];
   private stops: ReadonlyMap<RegionId, Stop> = new Map();
   private nextLookAt: SimTime = 0;
   /** How far each Region's leader had applied at the last check. */
@@ -58,7 +58,7 @@ export class Outages {
   }
 
   /** Checks the Regions if a check is due, and returns the gaps that have ended. */
-  sample(world: World): readonly Interval[] {
+  sample(world: World): readonly GapInterval[] {
     const { now } = world;
     if (now < this.nextLookAt) return [];
     const before = this.stops;
@@ -73,7 +73,7 @@ export class Outages {
   }
 
   /** Closes all open gaps and returns them. Call when the upstream Regions are no longer used. */
-  abandon(): readonly Interval[] {
+  abandon(): readonly GapInterval[] {
     const { gaps } = this;
     this.gaps = [];
     this.stops = new Map();
@@ -93,7 +93,7 @@ export class Outages {
       const known = this.stops.get(region.id);
       // A stopped Region can recover and be merged between two checks, so verify that a known stop's Region still exists.
       if (!hasLeader || known !== undefined) {
-        isCurrent ??= currentAmong(regionsOf(world));
+        isCurrent ??= regionExistsAmong(regionsOf(world));
         if (!isCurrent(region)) continue;
       }
       stops.set(region.id, this.stopOf(region, hasLeader, known, world));
@@ -161,8 +161,8 @@ function runs({ storeId }: Peer, world: World): boolean {
 }
 
 /** Converts stopped Regions to gaps. Adjacent Regions that stopped at the same check for the same cause share a gap. */
-function gapsOf(stops: readonly Stop[]): Interval[] {
-  const groups = new Map<string, Interval[]>();
+function gapsOf(stops: readonly Stop[]): GapInterval[] {
+  const groups = new Map<string, GapInterval[]>();
   for (const { region, since, cause } of stops.toSorted((a, b) =>
     a.region.startKey < b.region.startKey ? -1 : 1,
   )) {
@@ -173,7 +173,7 @@ function gapsOf(stops: readonly Stop[]): Interval[] {
     groups.set(`${since} ${cause}`, group);
   }
   return [...groups.values()].flatMap((group) => {
-    const rows: Interval[][] = [];
+    const rows: GapInterval[][] = [];
     for (const gap of group) {
       const row = rows.at(-1);
       if (row !== undefined && (group.length > APART_MAX || row.at(-1)?.endKey === gap.startKey))
@@ -184,7 +184,7 @@ function gapsOf(stops: readonly Stop[]): Interval[] {
   });
 }
 
-function joined(gaps: readonly Interval[]): Interval {
-  const hull = gaps.reduce((all, gap) => ({ ...all, ...hullOf(all, gap) }));
+function joined(gaps: readonly GapInterval[]): GapInterval {
+  const hull = gaps.reduce((all, gap) => ({ ...all, ...coveringRange(all, gap) }));
   return { ...hull, regions: gaps.flatMap(({ regions }) => regions).sort((a, b) => a - b) };
 }

@@ -1,20 +1,20 @@
-import { statementOf } from '../../model/actions/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import type { Gap, NotCarriedOut, Outcome, RunResult } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { silentAfterUs } from '../../model/read-rows.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { weightOf } from '../../scenario/document/imported.ts';
+import { realRegionCountOf } from '../../scenario/document/imported.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
-import type { Standing } from '../analysis/findings.ts';
+import type { CheckResults } from '../analysis/findings.ts';
 import { writeWaits } from '../causes/clients.ts';
-import { ofOrder } from '../causes/command.ts';
+import { orderObstacle } from '../causes/command.ts';
 import { causeOf, isStop } from '../causes/finding.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { readsOutcome } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
-import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
+import { deliveryOf, lostChangesOf, lostWrites } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
 
 /** An order that takes longer is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
@@ -24,8 +24,8 @@ const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 /** Returns how a run has gone so far, with the full caveats. Both the frame and the report use this function. */
 export function outcomeOf(
   run: Run,
-  standing: Standing,
-  at = new Present(run),
+  standing: CheckResults,
+  at = new RunMoment(run),
 ): { outcome: Outcome; caveats: readonly Caveat[] } {
   const delivery = deliveryOf(run, standing, at);
   const caveats = caveatsOf(run, standing, delivery);
@@ -42,14 +42,14 @@ export function outcomeOf(
     service: { ...service, gaps, waits: writeWaits(at), lost: lostWrites(caveats) },
     ...(hasReaders(run.scenario) && { reads: readsOutcome(run, at) }),
     delivery,
-    lost: lostOf(caveats),
+    lost: lostChangesOf(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
       .map(({ why = 'check', says }) => ({ why, says })),
     notCarriedOut: notCarriedOut(run, at),
     discouraged: run.conductor.discouraged.map(({ action, reason }) => ({
-      says: statementOf(action),
+      says: actionStatement(action),
       why: reason,
     })),
     atRest: run.atRest,
@@ -57,14 +57,17 @@ export function outcomeOf(
   return { outcome: { result: resultOf(parts), ...parts }, caveats };
 }
 
-function notCarriedOut({ conductor, scenario, world, state, watch }: Run, present: Present): NotCarriedOut[] {
+function notCarriedOut(
+  { conductor, scenario, world, state, watch }: Run,
+  present: RunMoment,
+): NotCarriedOut[] {
   return conductor.orders
     .unfinished(conductor.situation(scenario, world))
     .flatMap(({ at, order, ...each }) => {
       const ageUs = world.now - at;
       const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
       const found =
-        mayHaveCause && ageUs > silentAfterUs(watch.patience.waitsUs) ? ofOrder(order, present) : null;
+        mayHaveCause && ageUs > silentAfterUs(watch.patience.waitsUs) ? orderObstacle(order, present) : null;
       // A transfer of leadership copies nothing, so it has no reason to take long.
       const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
       const isLate = isStop(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
@@ -82,7 +85,7 @@ function notCarriedOut({ conductor, scenario, world, state, watch }: Run, presen
 }
 
 function weighted(gap: Gap, scenario: ScenarioDoc): Gap {
-  const standsFor = gap.regions.map((region) => weightOf(scenario, region));
+  const standsFor = gap.regions.map((region) => realRegionCountOf(scenario, region));
   return standsFor.some((weight) => weight !== 1) ? { ...gap, standsFor } : gap;
 }
 

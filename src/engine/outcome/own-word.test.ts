@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { span } from '../../model/words/amounts.ts';
+import { formatRoundedMs } from '../../model/words/amounts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf, lighter } from '../testing.ts';
-import { bare, changed, deliveryOf, played } from './testing.ts';
+import { engineOf, withLighterLoad } from '../testing.ts';
+import { storyWithoutCommands, changedScenario, deliveryOf, playToEnd } from './testing.ts';
 
 /** Tests that the outcome does not take a component's own report, or its silence, as proof of its health. */
 
@@ -38,8 +38,8 @@ describe('a target that is gone', () => {
   test('counts as behind even though a scan moves the checkpoint', () => {
     const scenario = scenarioOf('70s', { ...STANDBY, changefeeds: [{ id: 'cf-1' }] }, HOT_KEYS);
     const cut = '10s fault id=f fault=partition-az az=dr';
-    const { outcome, changefeeds } = played(scenario, [cut]).report();
-    const rpoMs = played(scenario, [cut, '69.8s disaster']).report().recovery?.rpoMs ?? 0;
+    const { outcome, changefeeds } = playToEnd(scenario, [cut]).report();
+    const rpoMs = playToEnd(scenario, [cut, '69.8s disaster']).report().recovery?.rpoMs ?? 0;
     expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(30_000);
     expect([outcome.result, deliveryOf(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
     expect(rpoMs).toBeGreaterThan(50_000);
@@ -64,7 +64,7 @@ describe('a target that is gone', () => {
         `${rng.between(3, 8)}s ${how} process=${target}`,
         `${rng.between(50, 55)}s kill process=capture-a`,
       ];
-      const engine = engineOf(changed(scenario, script), false);
+      const engine = engineOf(changedScenario(scenario, script), false);
       const states: string[] = [];
       while (!engine.ended) {
         engine.advance(engine.at + US_PER_S);
@@ -78,10 +78,15 @@ describe('a target that is gone', () => {
 
 test('a topic that refuses every watermark degrades the run, until it takes one', () => {
   const refuse = '2s fault id=f fault=target-error process=kafka-1 on=metadata';
-  const { outcome, warnings } = played(lighter(bare('mq-consumer', 6), 5), [refuse]).report();
+  const { outcome, warnings } = playToEnd(withLighterLoad(storyWithoutCommands('mq-consumer', 6), 5), [
+    refuse,
+  ]).report();
   expect(outcome.result).toBe('degraded');
   expect(warnings.join()).toContain('refuses its watermarks: TOPIC_AUTHORIZATION_FAILED');
-  const healed = played(lighter(bare('mq-consumer', 10), 5), [refuse, '4s heal id=f']);
+  const healed = playToEnd(withLighterLoad(storyWithoutCommands('mq-consumer', 10), 5), [
+    refuse,
+    '4s heal id=f',
+  ]);
   expect(healed.report().outcome.result).toBe('ok');
 });
 
@@ -89,13 +94,13 @@ test.each([
   ['kill', 'restart'],
   ['pause', 'resume'],
 ])('a reader has a gap from its %s to its %s', (stop, start) => {
-  const scenario = bare('reads-three-ways', 9);
-  const { result, reads } = played(scenario, [`6s ${stop} process=reader-stale`]).report().outcome;
+  const scenario = storyWithoutCommands('reads-three-ways', 9);
+  const { result, reads } = playToEnd(scenario, [`6s ${stop} process=reader-stale`]).report().outcome;
   expect(result).toBe('degraded');
-  expect(reads?.openGaps.map(({ reader, lengthMs }) => [reader, span(lengthMs)])).toEqual([
+  expect(reads?.openGaps.map(({ reader, lengthMs }) => [reader, formatRoundedMs(lengthMs)])).toEqual([
     ['stale', '3.0 s'],
   ]);
-  const back = played(scenario, [`6s ${stop} process=reader-stale`, `8s ${start} process=reader-stale`]);
+  const back = playToEnd(scenario, [`6s ${stop} process=reader-stale`, `8s ${start} process=reader-stale`]);
   expect(back.report().outcome.reads).toMatchObject({
     stopped: 0,
     openGaps: [],
@@ -104,8 +109,8 @@ test.each([
 });
 
 test('a changefeed that has finished lacks nothing that came later', () => {
-  const scenario = lighter(bare('mq-consumer', 6), 5);
-  const { outcome } = played(scenario, [], ['cluster.changefeeds[0].targetTs=2.85s']).report();
+  const scenario = withLighterLoad(storyWithoutCommands('mq-consumer', 6), 5);
+  const { outcome } = playToEnd(scenario, [], ['cluster.changefeeds[0].targetTs=2.85s']).report();
   expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'finished', lacking: 0 });
 });
 
@@ -121,7 +126,7 @@ test.each([
     ['cause.link-cut', 'capture-a', 'mysql-1'],
   ],
 ])('a schema change is not running behind %s', (fault, ddl, says) => {
-  const frame = played(
+  const frame = playToEnd(
     tables('70s'),
     [`8s fault id=f fault=${fault}`, `10s ddl op=${ddl}`],
     ['workload[0].endAtUs=5s'],
@@ -136,7 +141,7 @@ test.each([
 
 test('the lag of a new changefeed counts from its start ts', () => {
   const create = `90s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=${MYSQL} startTs=2s`;
-  const { outcome } = played(
+  const { outcome } = playToEnd(
     tables('110s'),
     [create],
     ['cluster.changefeeds=[]', 'config.cdc.scanBytesPerS=100'],
@@ -146,7 +151,7 @@ test('the lag of a new changefeed counts from its start ts', () => {
 });
 
 test('a changefeed in error does not follow', () => {
-  const { outcome } = played(tables('25s'), [
+  const { outcome } = playToEnd(tables('25s'), [
     '8s ddl op=renameTable table=items,orders,tmp to=tmp,items,orders',
   ]).report();
   expect([outcome.result, deliveryOf(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
@@ -154,8 +159,9 @@ test('a changefeed in error does not follow', () => {
 });
 
 test('barriers that are stuck count with their age', () => {
-  const open = played(bare('ckpt-whole-way', 15), ['2s slowView view=levels rowUs=2s']).report()
-    .streaming?.[0]?.openBarriers;
+  const open = playToEnd(storyWithoutCommands('ckpt-whole-way', 15), [
+    '2s slowView view=levels rowUs=2s',
+  ]).report().streaming?.[0]?.openBarriers;
   // One barrier is injected each second.
   expect(open?.count).toBeGreaterThanOrEqual(12);
   expect(open?.oldestMs).toBeGreaterThan(11_000);
@@ -166,7 +172,7 @@ test.each([
   ['far from PD', ['2s fault id=f fault=slow-link from=pd-1 to=az:az-2 addUs=50ms'], []],
 ])('writes that are %s are slow, and have service', (_, script, set) => {
   const scenario = scenarioOf('10s', { splitKeys: ['t1_r10', 't1_r20'], clientAz: 'az-2' }, BANK);
-  const { service } = played(scenario, script, set).report().outcome;
+  const { service } = playToEnd(scenario, script, set).report().outcome;
   expect(service).toMatchObject({ withoutServiceMs: 0, gaps: [] });
   expect(service.slow).toBeGreaterThan(0);
 });

@@ -1,4 +1,4 @@
-import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 
@@ -6,7 +6,7 @@ import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 const ELECTIONS = 3;
 
 /** The time thresholds by which a run is judged. They follow from its distances and its timers. */
-export interface Patience {
+export interface TimeThresholds {
   /** A write that takes longer than this has waited for something other than distance. */
   readonly waitsUs: number;
   /** The shortest election timeout. Service that is unavailable for longer has stalled. */
@@ -15,7 +15,7 @@ export interface Patience {
   readonly lagUs: number;
 }
 
-export function patienceOf(scenario: ScenarioDoc): Patience {
+export function thresholdsOf(scenario: ScenarioDoc): TimeThresholds {
   const { raft } = scenario.config;
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const electionUs = raft.electionTicks * raft.tickUs;
@@ -23,7 +23,7 @@ export function patienceOf(scenario: ScenarioDoc): Patience {
   // are short.
   const heldBackUs = safeIntervalUs + cachedUs;
   return {
-    waitsUs: waitsUsOf(scenario),
+    waitsUs: waitThresholdUs(scenario),
     electionUs,
     lagUs: Math.max(ELECTIONS * electionUs, 2 * heldBackUs),
   };

@@ -1,17 +1,17 @@
-import { statementOf } from '../../model/actions/index.ts';
-import { tellWait, waitsOf } from '../../model/cause.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import { describeWait, waitsOf } from '../../model/cause.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
-import { tellCommands, tellOutcome } from '../../model/tell-outcome.ts';
+import { describeCommandProblems, describeOutcome } from '../../model/tell-outcome.ts';
 import {
-  figuresBy,
+  buildPointFigures,
   isLowerBound,
-  PLOTTED,
+  PLOTTED_FIGURES,
   type PlottedId,
   type PointResult,
   type PointStatus,
 } from '../../model/trade-off.ts';
-import { isOfDisaster } from '../../model/verdict.ts';
+import { isDisasterDamage } from '../../model/verdict.ts';
 import type { OutcomeStatement } from '../../model/words/outcome.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
@@ -44,7 +44,7 @@ export function judgePoint(
   const [status, why] = statusOf({ ...outcome, notJudged }, refusals, measured.rtoMs !== null);
   const isMeasured = status === 'ok' || status === 'degraded';
   const kept = (isKept: (id: PlottedId) => boolean) =>
-    figuresBy((id) => {
+    buildPointFigures((id) => {
       const value = measured[id];
       return isKept(id) && value !== null ? Math.round(value * 1_000) / 1_000 : null;
     });
@@ -56,7 +56,7 @@ export function judgePoint(
     return {
       status: 'unfinished',
       why: [tooShort, ...why],
-      figures: kept((id) => isExact(id) || PLOTTED[id].grows),
+      figures: kept((id) => isExact(id) || PLOTTED_FIGURES[id].grows),
     };
   return { status, why, figures: kept((id) => isMeasured || isLowerBound(id, status)) };
 }
@@ -75,16 +75,16 @@ function statusOf(
     ...doubts.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),
     ...refusals.map(({ action, reason }): OutcomeStatement => [
       'outcome.not-carried-out',
-      statementOf(action),
+      actionStatement(action),
       reason,
       false,
     ]),
-    ...tellCommands({ ...outcome, discouraged: [] }),
+    ...describeCommandProblems({ ...outcome, discouraged: [] }),
   ];
   if (unjudged !== undefined) return ['unjudged', [unjudged]];
 
   // A recovered disaster counts as ok, since its loss and downtime are what such a run measures.
-  if (isRecovered && damage.every(isOfDisaster)) return ['ok', []];
+  if (isRecovered && damage.every(isDisasterDamage)) return ['ok', []];
 
   const hasOpenGap =
     service.gaps.some(({ untilMs }) => untilMs === null) || (reads?.openGaps.length ?? 0) > 0;
@@ -95,7 +95,7 @@ function statusOf(
       delivery.some(({ state, cause }) => state === 'behind' || cause !== null))
   ) {
     const [wait] = waitsOf(outcome);
-    return ['unfinished', wait === undefined ? tellOutcome(outcome) : [tellWait(wait)]];
+    return ['unfinished', wait === undefined ? describeOutcome(outcome) : [describeWait(wait)]];
   }
-  return result === 'degraded' ? ['degraded', tellOutcome(outcome)] : ['ok', []];
+  return result === 'degraded' ? ['degraded', describeOutcome(outcome)] : ['ok', []];
 }

@@ -6,7 +6,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 
 /** The progress that a changefeed persisted last. */
-export interface Position {
+export interface ChangefeedPosition {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
   /** When the checkpoint last moved (`movedAt`), and how long it had stood still before each of its last two moves (`stoodUs`). */
@@ -15,7 +15,7 @@ export interface Position {
 }
 
 /** The state that a changefeed's owner last gave it. */
-export interface Condition {
+export interface ChangefeedCondition {
   readonly state: string;
   readonly reason: ChangefeedStateReason;
   /** When the state began. While it alternates between `pending` and `warning`, when the first of them began. */
@@ -27,8 +27,8 @@ export interface Condition {
 
 /** The progress and state of each changefeed, and the creation time of each view, derived from the trace. */
 export class Positions {
-  readonly changefeeds: Map<ChangefeedId, Position>;
-  readonly conditions: Map<ChangefeedId, Condition>;
+  readonly changefeeds: Map<ChangefeedId, ChangefeedPosition>;
+  readonly conditions: Map<ChangefeedId, ChangefeedCondition>;
   /** When each view was defined, keyed by `cluster/view`. */
   readonly viewsDefinedAt: Map<string, SimTime>;
 
@@ -96,6 +96,6 @@ export function isInError(state: string): boolean {
 }
 
 /** The normal time between a checkpoint's moves: the shorter of the last two, because a stall says nothing about the normal period. */
-export function usualStepUs({ stoodUs }: Position): number {
+export function usualStepUs({ stoodUs }: ChangefeedPosition): number {
   return Math.min(...stoodUs);
 }

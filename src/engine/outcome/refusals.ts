@@ -3,20 +3,20 @@ import { rangeContains } from '../../model/region.ts';
 import type { World } from '../../sim/world.ts';
 import { regionAt } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
-import type { Interval } from './gaps.ts';
+import type { GapInterval } from './gaps.ts';
 
 /** A period in which a Region rejects writes at once, so that no write waits there. `key` is the encoded key of the first rejected write. */
-export interface Refusal extends Interval {
+export interface RefusalPeriod extends GapInterval {
   readonly key: string;
   readonly cluster: ClusterName;
 }
 
 export function withRefusal(
-  all: readonly Refusal[],
+  all: readonly RefusalPeriod[],
   key: string,
   cluster: ClusterName,
   world: World,
-): readonly Refusal[] {
+): readonly RefusalPeriod[] {
   const region = all.some((each) => rangeContains(each, key)) ? null : regionAt(key, cluster, world);
   if (region === null) return all;
   const { id, startKey, endKey } = region;
@@ -40,7 +40,7 @@ export function withRefusal(
  * True if the refusing Region has a running leader with timestamps again. This is checked directly, so that a sparse load does not prolong
  * the gap.
  */
-export function isOver({ key, cluster }: Refusal, world: World): boolean {
+export function isRefusalOver({ key, cluster }: RefusalPeriod, world: World): boolean {
   const region = regionAt(key, cluster, world);
   if (region === null) return true;
   return region.peers.some(({ storeId }) => {

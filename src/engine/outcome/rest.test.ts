@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { createEngine, runTrial } from '../index.ts';
 import { engineAt, engineOf, storyOf } from '../testing.ts';
-import { bare, changed, played } from './testing.ts';
+import { storyWithoutCommands, changedScenario, playToEnd } from './testing.ts';
 
 const S = US_PER_S;
 const CASE = storyOf('rawkv-case-1', { stopWhenDrained: false, untilUs: 12 * S });
@@ -59,7 +59,7 @@ test('a write that its client gave up keeps the run from draining', () => {
   });
   if (!late.ok) throw new Error(late.error);
   // A write to a named store is tried only once, so its client gives it up after 30 s.
-  const scenario = changed(late.value, [
+  const scenario = changedScenario(late.value, [
     '4s fault id=a fault=slow-link from=client-1 to=store-1 addUs=35s',
     '4s put key=a value=late store=1',
   ]);
@@ -68,7 +68,7 @@ test('a write that its client gave up keeps the run from draining', () => {
 });
 
 test('a late command is carried out before the run stops as drained, and is an incident', () => {
-  const report = played(storyOf('rawkv-case-1'), ['59s put key=a value=late']).report();
+  const report = playToEnd(storyOf('rawkv-case-1'), ['59s put key=a value=late']).report();
   expect(report).toMatchObject({ drained: true, outcome: { result: 'ok', atRest: true } });
   expect(report.incidents).toContainEqual({ atMs: 59_000, words: expect.stringContaining('put key=a') });
 });
@@ -86,9 +86,9 @@ test.each([
     ],
   ],
 ])('a run is not at rest while %s', (_, script) => {
-  const idle = { ...bare('ycsb-a', 5), workload: [], stopWhenDrained: false };
-  const plain = changed(idle, [], ['cluster.changefeeds=[]']);
-  expect([played(plain).atRest, played(plain, script).atRest]).toEqual([true, false]);
+  const idle = { ...storyWithoutCommands('ycsb-a', 5), workload: [], stopWhenDrained: false };
+  const plain = changedScenario(idle, [], ['cluster.changefeeds=[]']);
+  expect([playToEnd(plain).atRest, playToEnd(plain, script).atRest]).toEqual([true, false]);
 });
 
 describe('a run that has drained is the replay of its document', () => {
@@ -130,7 +130,7 @@ describe('a run that has drained is the replay of its document', () => {
 
 describe('what a run did not get to is not judged', () => {
   test('memory, and the commands that it cut off', () => {
-    const scenario = changed(bare('ycsb-a', 60), ['50s kill process=store-1']);
+    const scenario = changedScenario(storyWithoutCommands('ycsb-a', 60), ['50s kill process=store-1']);
     const built = createEngine(scenario, { history: false, memoryBytes: 10_000_000 });
     if (!built.ok) throw new Error(built.error);
     built.value.advance(scenario.untilUs);
@@ -140,7 +140,7 @@ describe('what a run did not get to is not judged', () => {
 
   test('a recovery that gives up, or is cut short', () => {
     const whys = (scenario: ScenarioDoc) =>
-      played(scenario)
+      playToEnd(scenario)
         .report()
         .notJudged.map(({ why }) => why);
     const undo = storyOf('dr-undo');
@@ -153,7 +153,7 @@ describe('what a run did not get to is not judged', () => {
   });
 
   test('a run that should rest and is too short', () => {
-    expect(played(storyOf('rawkv-case-1', { untilUs: S })).report().outcome).toMatchObject({
+    expect(playToEnd(storyOf('rawkv-case-1', { untilUs: S })).report().outcome).toMatchObject({
       result: 'unjudged',
       notJudged: [{ why: 'rest' }],
     });

@@ -10,13 +10,13 @@ import { isAnythingUnderWay } from './under-way.ts';
  * When a run has been quiet, meaning idle apart from the commands that are left. It drains the first time that it is quiet with none left.
  * So adding or removing a command changes the trace before that command, but never before `firstQuietAt`.
  */
-export interface Rest {
+export interface IdleState {
   readonly firstQuietAt: SimTime | null;
   readonly lastQuietAt: SimTime | null;
   readonly drained: boolean;
 }
 
-export const RESTLESS: Rest = { firstQuietAt: null, lastQuietAt: null, drained: false };
+export const NEVER_IDLE: IdleState = { firstQuietAt: null, lastQuietAt: null, drained: false };
 
 export function isAtRest(run: Run): boolean {
   return !hasCommandsLeft(run) && isSettled(run);
@@ -29,7 +29,7 @@ export function isSettled(run: Run): boolean {
 }
 
 /** Returns the run's updated idle state. `expectsCommands` means that the caller will add commands, so the run must not drain yet. */
-export function restAfter(before: Rest, run: Run, expectsCommands: boolean): Rest {
+export function nextIdleState(before: IdleState, run: Run, expectsCommands: boolean): IdleState {
   if (before.drained || run.conductor.lost || !run.watch.progress.workloadsFinished || !isQuiet(run))
     return before;
   const { now } = run.world;

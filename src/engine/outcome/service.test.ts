@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf, lighter, storyOf } from '../testing.ts';
+import { engineOf, withLighterLoad, storyOf } from '../testing.ts';
 import { ALL_KEYS, Gaps } from './gaps.ts';
-import { bare, changed, played, sentencesOf } from './testing.ts';
+import { storyWithoutCommands, changedScenario, playToEnd, sentencesOf } from './testing.ts';
 
-const outcomeOf = (...args: Parameters<typeof played>) => played(...args).report().outcome;
+const outcomeOf = (...args: Parameters<typeof playToEnd>) => playToEnd(...args).report().outcome;
 
 test('before anything has run, nothing holds', () => {
   const { outcome } = engineOf(storyOf('first-light')).frame();
@@ -15,7 +15,7 @@ test('before anything has run, nothing holds', () => {
 });
 
 test('a calm run is ok, and only checks that judged are counted', () => {
-  const report = played(bare('first-light', 15)).report();
+  const report = playToEnd(storyWithoutCommands('first-light', 15)).report();
   expect(report.outcome).toMatchObject({ result: 'ok', service: { withoutServiceMs: 0, gaps: [] } });
   expect(report.outcome.safety.judged).toBe(
     report.checks.filter(({ evaluations }) => evaluations > 0).length,
@@ -26,7 +26,7 @@ test('a calm run is ok, and only checks that judged are counted', () => {
 });
 
 test('writes that get no answer count with their age', () => {
-  const report = played(bare('first-light', 15), [
+  const report = playToEnd(storyWithoutCommands('first-light', 15), [
     '5s fault id=f fault=cut-link from=client-1 to=store-2',
   ]).report();
   const { result, service } = report.outcome;
@@ -51,7 +51,7 @@ test('a merged Region has no gap, although a store that is cut off still holds i
     workload: [{ kind: 'mixed', id: 'load', threads: 1, thinkUs: '200ms' }],
   });
   if (!scenario.ok) throw new Error(scenario.error);
-  const engine = played(scenario.value, [
+  const engine = playToEnd(scenario.value, [
     '2s fault id=a fault=cut-link from=store-2 to=store-3',
     '2s fault id=b fault=cut-link from=store-2 to=store-1',
     '8.5s removePeer region=1 store=2',
@@ -64,7 +64,7 @@ test('a merged Region has no gap, although a store that is cut off still holds i
 });
 
 test('a gap that is over is told, and leaves the result ok', () => {
-  const outcome = outcomeOf(bare('first-light', 7), ['3s kill process=store-1']);
+  const outcome = outcomeOf(storyWithoutCommands('first-light', 7), ['3s kill process=store-1']);
   expect(outcome.result).toBe('ok');
   expect(sentencesOf(outcome)).toMatch(
     /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were answered in the end/,
@@ -72,7 +72,9 @@ test('a gap that is over is told, and leaves the result ok', () => {
 });
 
 test('a transaction that waits for its start ts waits for all keys, in the journal too', () => {
-  const engine = engineOf(changed(bare('mq-consumer', 4.2), ['1.2s pause process=pd-1']));
+  const engine = engineOf(
+    changedScenario(storyWithoutCommands('mq-consumer', 4.2), ['1.2s pause process=pd-1']),
+  );
   engine.advance(4_200_000);
   const { outcome } = engine.report();
   expect(outcome).toMatchObject({
@@ -87,7 +89,11 @@ test('a transaction that waits for its start ts waits for all keys, in the journ
 
 test('an abort by a conflict is an answer, and transactions have reads', () => {
   const engine = engineOf(
-    changed(bare('txn-bank', 1.5), [], ['workload.accounts=2', 'workload.thinkUs=1ms']),
+    changedScenario(
+      storyWithoutCommands('txn-bank', 1.5),
+      [],
+      ['workload.accounts=2', 'workload.thinkUs=1ms'],
+    ),
     false,
   );
   let aborted = 0;
@@ -101,7 +107,7 @@ test('an abort by a conflict is an answer, and transactions have reads', () => {
 });
 
 test('Regions without a majority are a gap although nobody writes', () => {
-  const outcome = outcomeOf({ ...bare('first-light', 8), workload: [] }, [
+  const outcome = outcomeOf({ ...storyWithoutCommands('first-light', 8), workload: [] }, [
     '3s kill process=store-1',
     '3s kill process=store-2',
   ]);
@@ -138,13 +144,13 @@ describe('no way of stopping the system reads as ok', () => {
     ['ckpt-whole-way', ['3s pause process=mv-compute-1'], 'although their changefeed follows'],
     ['ckpt-whole-way', ['3s removeChangefeed changefeed=cf-1'], 'views have stopped'],
   ])('%s, %j', (story, script, words) => {
-    const outcome = outcomeOf(lighter(bare(story, 9), 3), script);
+    const outcome = outcomeOf(withLighterLoad(storyWithoutCommands(story, 9), 3), script);
     expect([outcome.result, sentencesOf(outcome)]).toEqual(['degraded', expect.stringContaining(words)]);
   });
 
   test('threads that only read', () => {
     const outcome = outcomeOf(
-      bare('first-light', 9),
+      storyWithoutCommands('first-light', 9),
       ['3s fault id=f fault=cut-link from=client-1 to=store-2'],
       ['workload.deletePercent=0', 'workload.readPercent=100'],
     );

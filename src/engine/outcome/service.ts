@@ -1,4 +1,4 @@
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { ProcessId, ZoneId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Service } from '../../model/outcome.ts';
@@ -11,16 +11,16 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { stopsAfter } from '../reads/stops.ts';
+import { nextReaderStops } from '../reads/stops.ts';
 import type { ReaderStop } from '../reads/stops.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { regionAt } from '../servers/pd.ts';
-import type { Interval, Keys } from './gaps.ts';
+import type { GapInterval, GapKeys } from './gaps.ts';
 import { ALL_KEYS, gapCauseOf, Gaps } from './gaps.ts';
-import type { Patience } from './patience.ts';
+import type { TimeThresholds } from './patience.ts';
 import { Outages } from './outages.ts';
-import { isOver, withRefusal } from './refusals.ts';
-import type { Refusal } from './refusals.ts';
+import { isRefusalOver, withRefusal } from './refusals.ts';
+import type { RefusalPeriod } from './refusals.ts';
 
 /** The start, first retry or end of a client's write. `n` numbers these events in order, like trace records. */
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
@@ -36,7 +36,7 @@ interface OpenWrite {
   readonly at: SimTime;
   readonly key: string;
   /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
-  readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
+  readonly awaited: (GapKeys & { readonly zone: ZoneId }) | null;
   /** When another write to the awaited keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
   /** The write's age when it last made progress; 0 except for the statements of named transactions. */
@@ -51,7 +51,7 @@ interface OpenWrite {
 /** The most slow writes that are examined. Only the oldest determine the result, and an overloaded run has thousands. */
 const WATCHED_MAX = 16;
 
-/** A write that no server has rejected counts as merely slow for `SLOW_US`, or behind a lock for as long as the lock may live (`LOCKED_US`). */
+/** A write that no server has rejected counts as merely slow for `SLOW_VIEW_ROW_US`, or behind a lock for as long as the lock may live (`LOCKED_US`). */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
@@ -63,19 +63,19 @@ export class ServiceMeter {
   events = 0;
   readerStops: readonly ReaderStop[] = [];
   /** The Regions that refuse writes now. The list is replaced, never mutated. */
-  refusals: readonly Refusal[] = [];
+  refusals: readonly RefusalPeriod[] = [];
   private answered = 0;
   private slow = 0;
   private failed = 0;
   private failedReads = 0;
   /** The unanswered writes by request id, oldest first. */
   private open = new Map<number, OpenWrite>();
-  private ended = new Sketch();
+  private ended = new QuantileSketch();
   private gaps = new Gaps();
   /** The periods in which any write waited, including merely slow ones. Only their union is used. */
   private waits = new Gaps();
   /** The open gaps that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
-  private standstills = new Map<ProcessId, Interval>();
+  private standstills = new Map<ProcessId, GapInterval>();
   /**
    * The upstream cluster's state. `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no
    * longer count.
@@ -84,7 +84,7 @@ export class ServiceMeter {
 
   /** `isServedByDatabase` is true if the downstream is an SQL database, on which no application is simulated. */
   constructor(
-    private readonly patience: Patience,
+    private readonly patience: TimeThresholds,
     private readonly isServedByDatabase: boolean,
     outages = new Outages(patience.electionUs),
   ) {
@@ -122,7 +122,7 @@ export class ServiceMeter {
   }
 
   observe(event: TraceEvent, world: World, tell: WriteListener): void {
-    this.readerStops = stopsAfter(this.readerStops, event, world);
+    this.readerStops = nextReaderStops(this.readerStops, event, world);
     switch (event.kind) {
       case 'client.retried':
         this.setGrace(event.request, 0, world.now);
@@ -167,7 +167,7 @@ export class ServiceMeter {
   sample(world: World): void {
     const { now } = world;
     if (this.upstream === 'serving') for (const gap of this.outages.sample(world)) this.gaps.close(gap, now);
-    this.endRefusals((refusal) => isOver(refusal, world), now);
+    this.endRefusals((refusal) => isRefusalOver(refusal, world), now);
     if (this.hasSlowWrite(now)) this.locateSlowWrites(world);
     const since = this.openSince(now);
     if (since < now) this.gaps.cover(since, now);
@@ -184,7 +184,7 @@ export class ServiceMeter {
   }
 
   /** The open gap of a disaster or switchover; null if there is none. */
-  get moving(): Interval | null {
+  get moving(): GapInterval | null {
     return this.standstills.get('') ?? null;
   }
 
@@ -351,7 +351,7 @@ export class ServiceMeter {
       this.refusals = withRefusal(this.refusals, encodeRawKey(key), process.cluster, world);
   }
 
-  private endRefusals(isEnded: (refusal: Refusal) => boolean, now: SimTime): void {
+  private endRefusals(isEnded: (refusal: RefusalPeriod) => boolean, now: SimTime): void {
     const ended = this.refusals.filter(isEnded);
     if (ended.length > 0) this.refusals = this.refusals.filter((refusal) => !ended.includes(refusal));
     for (const gap of ended) this.gaps.close(gap, now);
@@ -427,7 +427,7 @@ export class ServiceMeter {
   }
 }
 
-function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): Interval {
+function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): GapInterval {
   const process = world.process(client);
   const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
   // A waiting write runs into its lock again after each backoff or wake-up, so it may last have been seen there up to that long ago.
@@ -446,7 +446,7 @@ function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world
 }
 
 /** Returns the range of an encoded key's Region; all keys if `key` is null, as for a write that waits for a timestamp. */
-function keysAt(key: string | null, { cluster }: Process, world: World): Keys {
+function keysAt(key: string | null, { cluster }: Process, world: World): GapKeys {
   const region = key === null ? null : regionAt(key, cluster, world);
   return region === null
     ? ALL_KEYS

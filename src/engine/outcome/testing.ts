@@ -1,21 +1,21 @@
 import { must } from '../../base/assert.ts';
 import type { Delivery, Outcome } from '../../model/outcome.ts';
-import { tellOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/tell-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { NO_CHANGES, withChanges } from '../../scenario/document/variant.ts';
 import type { Engine } from '../index.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 /** Returns a story without its commands, with a length of `seconds`. Tests only. */
-export function bare(id: string, seconds: number): ScenarioDoc {
+export function storyWithoutCommands(id: string, seconds: number): ScenarioDoc {
   return storyOf(id, { commands: [], untilUs: seconds * US_PER_S });
 }
 
 /** Returns the scenario with more commands, written as for `--do` without `at=`, and settings as for `--set`. Tests only. */
-export function changed(
+export function changedScenario(
   scenario: ScenarioDoc,
   script: readonly string[],
   set: readonly string[] = [],
@@ -26,20 +26,20 @@ export function changed(
 }
 
 /** Plays a scenario with extra commands and settings to its end, and returns the engine. Tests only. */
-export function played(
+export function playToEnd(
   scenario: ScenarioDoc,
   script: readonly string[] = [],
   set: readonly string[] = [],
 ): Engine {
-  const engine = engineOf(changed(scenario, script, set), false);
+  const engine = engineOf(changedScenario(scenario, script, set), false);
   engine.advance(scenario.untilUs);
   if (engine.refusals.length > 0) throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
   return engine;
 }
 
 export function sentencesOf(outcome: Outcome): string {
-  return tellOutcome(outcome)
-    .map((sentence) => put(sentence, english))
+  return describeOutcome(outcome)
+    .map((sentence) => formatStatement(sentence, english))
     .join(' ');
 }
 

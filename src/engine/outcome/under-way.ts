@@ -1,5 +1,5 @@
 import type { ClusterName, RegionId } from '../../model/ids.ts';
-import type { Item } from '../../sim/item.ts';
+import type { QueueItem } from '../../sim/item.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { Replica } from '../../systems/tikv/index.ts';
@@ -41,7 +41,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
 }
 
 /** True for a write that is in transit. Sinks write syncpoints forever, so a sink's write counts only when it is late. */
-function isWriteOnLink(item: Item, world: World, waitsUs: number): boolean {
+function isWriteOnLink(item: QueueItem, world: World, waitsUs: number): boolean {
   if (item.type !== 'deliver' || item.fate === 'lost' || !WRITES.includes(item.message.kind)) return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
 }

@@ -1,11 +1,11 @@
-import { typedText } from '../../model/actions/raw.ts';
+import { typedActionText } from '../../model/actions/raw.ts';
 import type { ActionOf } from '../../model/command.ts';
 import { readerProcess } from '../../model/reads.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { ReadOnce, SetReads } from '../../systems/client/msg.ts';
-import type { Handlers, Situation, Stage } from '../actions/handler.ts';
+import type { Handlers, ActionSituation, ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 import { whyDown } from '../actions/refusals.ts';
 
@@ -23,14 +23,14 @@ export const READ_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-function whyNoReader(reader: string, { scenario, world }: Situation): RefusalStatement | null {
+function whyNoReader(reader: string, { scenario, world }: ActionSituation): RefusalStatement | null {
   const ids = readersOf(scenario).map(({ id }) => id);
   return ids.includes(reader) ? whyDown(readerProcess(reader), world) : ['no.reader', reader, ids.join(', ')];
 }
 
 function setReads(
   { reader, replicaRead, stalenessUs, bounded }: ActionOf['setReads'],
-  { world }: Stage,
+  { world }: ActionContext,
 ): void {
   const change = {
     ...(replicaRead && { replicaRead }),
@@ -41,9 +41,15 @@ function setReads(
   world.inject(readerProcess(reader), order);
 }
 
-function readOnce(action: ActionOf['read'], { world, give }: Stage): void {
+function readOnce(action: ActionOf['read'], { world, give }: ActionContext): void {
   const { reader, key, store = 0 } = action;
   const process = readerProcess(reader);
-  const order: ReadOnce = { kind: 'client.read', bytes: ORDER_BYTES, key, store, typed: typedText(action) };
+  const order: ReadOnce = {
+    kind: 'client.read',
+    bytes: ORDER_BYTES,
+    key,
+    store,
+    typed: typedActionText(action),
+  };
   give(['typed', order, world.process(process).incarnation, process]);
 }

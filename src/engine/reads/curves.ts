@@ -4,7 +4,7 @@ import type { Series } from '../analysis/series.ts';
 import { readersIn } from './tallies.ts';
 
 /** Each reader's totals at the previous sample, in the order of the document. */
-export type ReadsSampled = readonly { readonly answered: number; readonly latencySumUs: number }[];
+export type ReaderTotals = readonly { readonly answered: number; readonly latencySumUs: number }[];
 
 /** Adds each reader's mean latency since the previous sample to its curve. A reader that has gone longer without an answer gets that time instead. */
 export function sampleReaders(
@@ -12,8 +12,8 @@ export function sampleReaders(
   world: World,
   waitsUs: number,
   series: Series,
-  previous: ReadsSampled,
-): ReadsSampled {
+  previous: ReaderTotals,
+): ReaderTotals {
   return readersIn({ scenario, world }).map(({ id, tally }, i) => {
     const { answered, latencySumUs } = tally;
     const before = previous[i] ?? { answered: 0, latencySumUs: 0 };

@@ -6,7 +6,7 @@ import { formatTs, TS_ZERO } from '../../model/ts.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import { readerCause } from '../causes/clients.ts';
-import { Present } from '../causes/present.ts';
+import { RunMoment } from '../causes/present.ts';
 import { fact, label, verbatim } from '../frames/inspection.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
@@ -39,7 +39,7 @@ export function readerFacts(process: Process, run: Run): InspectionFact[] {
   const report = readerReports(run).find(({ id }) => readerProcess(id) === process.id);
   if (report === undefined) return [];
   const { latency, longestGapMs, served, fallbacks } = report;
-  const trouble = readerCause(process, new Present(run))?.says ?? null;
+  const trouble = readerCause(process, new RunMoment(run))?.says ?? null;
   const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
     fact('reader', verbatim('replicaRead'), replicaRead),

@@ -1,11 +1,11 @@
 import type { LagPoint } from '../../model/journal.ts';
-import { readsIn, silentAfterUs } from '../../model/read-rows.ts';
+import { readerOverlapsRange, silentAfterUs } from '../../model/read-rows.ts';
 import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
@@ -83,7 +83,7 @@ export class ReadHistory {
       return {
         id,
         reads: thinned(samples.flatMap(({ reads }) => reads)),
-        silences: silencesIn(samples, silentAfterUs(waitsUsOf(this.scenario))),
+        silences: silencesIn(samples, silentAfterUs(waitThresholdUs(this.scenario))),
         safeAges: sawtoothOf(samples),
         rates: this.ratesOf(known),
       };
@@ -114,7 +114,7 @@ function safeTsOfZone(reader: ReaderRow, world: World): Ts {
   const lowest = storeIds(world)
     .filter((store) => world.process(storeProcess(store)).zone === reader.az)
     .flatMap((store) => replicasOf(store, world))
-    .filter(({ region }) => readsIn(reader, region))
+    .filter(({ region }) => readerOverlapsRange(reader, region))
     .reduce((ts, replica) => minTs(ts, replica.ts), TS_MAX);
   return lowest === TS_MAX ? TS_ZERO : lowest;
 }

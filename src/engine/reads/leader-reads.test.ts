@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf, SHORT, told } from '../testing.ts';
+import { engineOf, SHORT_STORY, refusalText } from '../testing.ts';
 import { BANK, playReaders } from './testing.ts';
 
 const CUT = '1s fault id=cut fault=partition-az az=az-3';
@@ -72,12 +72,12 @@ describe('a reader at the leaders', () => {
     expect(first('client.answered').answer).toMatchObject({ 0: 'answer.served', 3: 1, 4: 'lease' });
     const refusal = (on: typeof engine, reader: string, key: string) => {
       const done = on.act({ do: 'read', reader, key });
-      return done.ok ? '' : told(done.error);
+      return done.ok ? '' : refusalText(done.error);
     };
     const fresh = engineOf(engine.doc);
     expect(refusal(fresh, 'near', 't1_r3')).toBe('there is no reader near; there are far');
     expect(refusal(fresh, 'far', 'g')).toContain('"g" is a raw key');
-    expect(refusal(engineOf(SHORT), 'far', 't1_r3')).toBe('this scenario has no reads workload');
+    expect(refusal(engineOf(SHORT_STORY), 'far', 't1_r3')).toBe('this scenario has no reads workload');
   });
 });
 

@@ -5,7 +5,7 @@ import type { Process } from '../../sim/process.ts';
 import { ReaderActor } from '../../systems/client/reader/actor.ts';
 import type { Builder } from '../servers/builder.ts';
 import { REQUESTS_PER_CLIENT } from '../servers/clients.ts';
-import { membersOf, UPSTREAM_PD } from '../servers/members.ts';
+import { pdMemberIdsOf, UPSTREAM_PD } from '../servers/members.ts';
 
 /** Readers number their requests as if they were clients from this index on, far above any real client. */
 const FIRST_CLIENT = 2_000;
@@ -14,7 +14,7 @@ export function addReaders(builder: Builder): void {
   const { scenario } = builder;
   const { config, rules, cluster } = scenario;
   const bank = must(firstBank(scenario), 'a bank for the readers');
-  const pdMembers = membersOf('upstream', scenario);
+  const pdMembers = pdMemberIdsOf('upstream', scenario);
   for (const [i, spec] of readersOf(scenario).entries()) {
     const process = readerProcess(spec.id);
     const { az = cluster.clientAz, labels = { zone: az } } = spec;

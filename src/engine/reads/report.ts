@@ -1,21 +1,21 @@
-import type { Sketch } from '../../base/sketch.ts';
+import type { QuantileSketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ReadGap, ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import type { ReaderReport } from '../../model/reads.ts';
 import { formatDuration, formatMoment, US_PER_MS } from '../../model/time.ts';
-import { counted } from '../../model/words/amounts.ts';
+import { countWithNoun } from '../../model/words/amounts.ts';
 import type { Failure } from '../../model/words/clients.ts';
 import { usdOf } from '../analysis/bill.ts';
 import { readerCause } from '../causes/clients.ts';
-import type { Present } from '../causes/present.ts';
+import type { RunMoment } from '../causes/present.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
 /** A reader without an answer for this many election timeouts gets a warning. */
 const SILENT_ELECTIONS = 2;
 
-export function readsOutcome(run: Run, at: Present): ReadsOutcome {
+export function readsOutcome(run: Run, at: RunMoment): ReadsOutcome {
   const { world, watch } = run;
   const readers = readersIn(run);
   const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0, stopped: 0 };
@@ -44,7 +44,7 @@ export function readsOutcome(run: Run, at: Present): ReadsOutcome {
   return { ...sum, waits: readerWaits(at), longestGap: gapsOf(false)[0] ?? null, openGaps: gapsOf(true) };
 }
 
-export function readerWaits(at: Present) {
+export function readerWaits(at: RunMoment) {
   return readersIn(at.run).flatMap(({ id: reader, process }) => {
     const cause = readerCause(process, at);
     return cause === null ? [] : [{ reader, cause }];
@@ -65,7 +65,7 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
  * Returns the latencies `others` plus those of the readers, which come from their tallies because no trace record shows their wait for a
  * timestamp.
  */
-export function withReadersLatency(others: Sketch, run: Run): Sketch {
+export function withReadersLatency(others: QuantileSketch, run: Run): QuantileSketch {
   const all = others.clone();
   for (const { tally } of readersIn(run)) all.merge(tally.latency);
   return all;
@@ -103,9 +103,9 @@ export function readerWarnings(run: Run, told: (cause: Failure) => string): stri
       lengthUs > SILENT_ELECTIONS * run.watch.patience.electionUs &&
         `had no answer for ${formatDuration(lengthUs)} from ${formatMoment(sinceUs)} on: ${why}`,
       fallbacks > served.stale &&
-        `got ${fallbacks} of ${counted(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
+        `got ${fallbacks} of ${countWithNoun(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&
-        `gave up ${counted(failed, 'read')} of ${issued}; the last one: ${told(lastFailure)}`,
+        `gave up ${countWithNoun(failed, 'read')} of ${issued}; the last one: ${told(lastFailure)}`,
     ];
     return warnings.flatMap((each) => (each === false ? [] : `reader ${id} in ${process.zone} ${each}`));
   });

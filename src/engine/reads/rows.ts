@@ -3,23 +3,23 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { ReaderRow, ReadsRow, SafeTsRow } from '../../model/read-rows.ts';
 import { readerProcess } from '../../model/reads.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { HoldReason } from '../../model/words/held.ts';
 import { must } from '../../base/assert.ts';
-import { waitsUsOf } from '../../scenario/document/distances.ts';
+import { waitThresholdUs } from '../../scenario/document/distances.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
 import { causeOf } from '../causes/finding.ts';
-import { Present } from '../causes/present.ts';
-import { ofSafeTs } from '../causes/resolved-ts.ts';
+import { RunMoment } from '../causes/present.ts';
+import { safeTsObstacle } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** The readers and safe timestamps of a frame. */
-export function readsRow(run: Run, at = new Present(run)): ReadsRow {
+export function readsRow(run: Run, at = new RunMoment(run)): ReadsRow {
   return {
     readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),
     replicas: safeTsRows(run, at),
@@ -58,7 +58,7 @@ export function replicasOf(store: StoreId, world: World) {
  * Returns each replica's safe ts and what holds it back. A follower that has its leader's newest safe ts is held back by whatever holds the
  * leader.
  */
-export function safeTsRows(run: Run, at = new Present(run)): SafeTsRow[] {
+export function safeTsRows(run: Run, at = new RunMoment(run)): SafeTsRow[] {
   const { scenario, world } = run;
   const replicas = storeIds(world).flatMap((store) =>
     replicasOf(store, world).map((each) => ({ ...each, store })),
@@ -74,9 +74,10 @@ export function safeTsRows(run: Run, at = new Present(run)): SafeTsRow[] {
   const roundUs = scenario.config.reads.advanceTsIntervalUs;
   return replicas.map(({ region, store, ts, isLeader, heldBy: own }) => {
     // A follower gets each safe ts a round after its leader.
-    const keepsUp = ts !== TS_ZERO && lagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitsUsOf(scenario);
+    const keepsUp =
+      ts !== TS_ZERO && lagUs(nowUs, ts) <= (isLeader ? 1 : 2) * roundUs + waitThresholdUs(scenario);
     const leader = leaders.get(region.id);
-    const inherited = (): Held | null => {
+    const inherited = (): HoldReason | null => {
       if (leader === undefined) return ['held.no-leader'];
       return leader.ts > ts ? ['held.no-word-from-leader'] : leader.heldBy;
     };
@@ -86,7 +87,7 @@ export function safeTsRows(run: Run, at = new Present(run)): SafeTsRow[] {
     const cause =
       newest === undefined
         ? null
-        : causeOf(ofSafeTs(storeProcess(store), newest, at), world.now - at.ageUs(ts));
+        : causeOf(safeTsObstacle(storeProcess(store), newest, at), world.now - at.ageUs(ts));
     return { region: region.id, store, ts, heldBy, cause };
   });
 }

@@ -13,7 +13,7 @@ export interface ReaderStop {
   readonly until: SimTime | null;
 }
 
-export function stopsAfter(
+export function nextReaderStops(
   stops: readonly ReaderStop[],
   event: TraceEvent,
   world: World,

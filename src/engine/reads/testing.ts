@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { replay } from '../incidents/testing.ts';
+import { replayIncident } from '../incidents/testing.ts';
 import type { Incident } from '../incidents/testing.ts';
 
 export const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
@@ -25,7 +25,7 @@ export function playReaders(
       ...spec,
     })),
   ];
-  const run = replay({ seconds: 3, script: [], cluster: farZone(30_000), workload, ...incident });
+  const run = replayIncident({ seconds: 3, script: [], cluster: farZone(30_000), workload, ...incident });
   const reader = (id: string) =>
     must(
       run.report.reads?.find((each) => each.id === id),

@@ -1,5 +1,5 @@
 import { NumberChunks } from '../../checks/index.ts';
-import type { Basis } from '../../checks/index.ts';
+import type { SharedCheckState } from '../../checks/index.ts';
 import type { MissingTxn } from '../../model/drill.ts';
 import { clusterOf } from '../../model/ids.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -50,7 +50,7 @@ export class AckedWrites {
 
   /** `database` is the changefeed whose SQL database takes the place of the downstream cluster, if any. */
   constructor(
-    private readonly basis: Pick<Basis, 'keys' | 'writes' | 'owed'>,
+    private readonly basis: Pick<SharedCheckState, 'keys' | 'writes' | 'owed'>,
     readonly database: ChangefeedId | null = null,
   ) {}
 
@@ -127,7 +127,7 @@ export class AckedWrites {
     return [...units.values()].toSorted((a, b) => a.ts - b.ts);
   }
 
-  clone(basis: Basis): AckedWrites {
+  clone(basis: SharedCheckState): AckedWrites {
     const copy = new AckedWrites(basis, this.database);
     copy.told = this.told.slice();
     copy.versions = this.versions.slice();

@@ -4,8 +4,8 @@ import { changefeedOfFolder, isMetaFile, mergeMeta, readMeta } from '../../forma
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { folderOf, REDO_STORE } from '../../model/recovery.ts';
-import type { RecoveryWay } from '../../model/recovery.ts';
+import { storageFolderOf, REDO_STORE } from '../../model/recovery.ts';
+import type { RecoveryMethod } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, sameDownstream, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { hasReaders, writesRows } from '../../scenario/workloads/traits.ts';
@@ -16,18 +16,18 @@ import { objectStoreActor } from '../servers/targets.ts';
 import { startBr, startRecovery } from './start-tool.ts';
 import {
   changefeedIntoDatabase,
-  changefeedWithPoints,
+  changefeedWithSyncpoints,
   changefeedWithRedo,
   flashbackJob,
-  SECOND_CLIENT,
+  DOWNSTREAM_CLIENT,
   toolsOf,
 } from './tools.ts';
-import { endsWithUpstream } from '../servers/zones.ts';
+import { isLostInDisaster } from '../servers/zones.ts';
 import { infoOfChangefeed, sinkOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import { beginSwitchover, idleFailover } from './failover.ts';
-import type { Handlers, Situation } from '../actions/handler.ts';
+import type { Handlers, ActionSituation } from '../actions/handler.ts';
 import { whyDown } from '../actions/refusals.ts';
-import { expected, hasChangefeedOrders } from '../actions/capture-orders.ts';
+import { expectedChangefeed, hasChangefeedOrders } from '../actions/capture-orders.ts';
 
 export const DISASTER_HANDLERS = {
   disaster: {
@@ -39,7 +39,7 @@ export const DISASTER_HANDLERS = {
     perform: (_, { scenario, world, standing }) => {
       standing.lost = true;
       for (const process of world.allProcesses())
-        if (process.health !== 'down' && endsWithUpstream(process, scenario)) world.kill(process.id);
+        if (process.health !== 'down' && isLostInDisaster(process, scenario)) world.kill(process.id);
     },
   },
   recover: {
@@ -99,7 +99,7 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
 
 export function whyNotSinceSwitchover(
   kind: ActionKind,
-  { standing: { failover } }: Situation,
+  { standing: { failover } }: ActionSituation,
 ): RefusalStatement | null {
   if (failover === null || failover.switched === null) return null;
   if (kind === 'createChangefeed') return ['no.both-directions'];
@@ -112,7 +112,7 @@ export function whyNotSinceSwitchover(
  * Why a recovery tool cannot be restarted; null for other processes. A restarted tool does its work again, so it has the preconditions of
  * its command.
  */
-export function whyNotToolAgain(process: ProcessId, at: Situation): RefusalStatement | null {
+export function whyNoToolRestart(process: ProcessId, at: ActionSituation): RefusalStatement | null {
   const tools = toolsOf(at.world);
   const name = tools.find(({ id }) => id === process)?.tool.name;
   if (name === undefined) return null;
@@ -138,7 +138,7 @@ function whyNotItsParameters({
  * Refuses to apply a redo log to any sink but its changefeed's. The log begins at the checkpoint, so another database would lack what came
  * before.
  */
-function whyNotThere({ sink }: ActionOf['recover'], { scenario }: Situation): RefusalStatement | null {
+function whyNotThere({ sink }: ActionOf['recover'], { scenario }: ActionSituation): RefusalStatement | null {
   if (sink === undefined) return null;
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
@@ -147,12 +147,12 @@ function whyNotThere({ sink }: ActionOf['recover'], { scenario }: Situation): Re
     : ['no.redo-elsewhere'];
 }
 
-function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null {
+function whyNotRecover(way: RecoveryMethod, at: ActionSituation): RefusalStatement | null {
   const { scenario, world, standing } = at;
   if (!standing.lost && way !== 'redo') return ['no.disaster'];
   if (!scenario.workload.some(writesRows)) return ['no.tables'];
   if (way === 'redo' && changefeedWithRedo(scenario) === null) return ['no.redo'];
-  if (way !== 'redo' && changefeedWithPoints(scenario) === null) return ['no.syncpoints'];
+  if (way !== 'redo' && changefeedWithSyncpoints(scenario) === null) return ['no.syncpoints'];
   const unpaused = standing.lost ? null : whyNoDrill(at);
   if (unpaused !== null) return unpaused;
   const writer = whoMayWrite(at);
@@ -162,20 +162,23 @@ function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null
 }
 
 /** Why a redo drill cannot start: while the upstream cluster lives, every changefeed into the same downstream must be paused. */
-function whyNoDrill(at: Situation): RefusalStatement | null {
+function whyNoDrill(at: ActionSituation): RefusalStatement | null {
   const { scenario, world, standing } = at;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
   if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
   const running = [...standing.changefeeds].find(
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
-      !(expected(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'),
+      !(expectedChangefeed(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
 
 /** Refuses actions that conflict with a running redo drill, which must end before its changefeed writes again or its log is deleted. */
-export function whyNotDuringDrill(action: Action, { scenario, world }: Situation): RefusalStatement | null {
+export function whyNotDuringDrill(
+  action: Action,
+  { scenario, world }: ActionSituation,
+): RefusalStatement | null {
   if (
     action.do !== 'createChangefeed' &&
     action.do !== 'resumeChangefeed' &&
@@ -194,20 +197,24 @@ export function whyNotDuringDrill(action: Action, { scenario, world }: Situation
  * Returns a process that may still write downstream. A capture that outlives the disaster writes until its lease ends, and one with a
  * paused changefeed until it has closed its spans.
  */
-function whoMayWrite(at: Situation): ProcessId | null {
+function whoMayWrite(at: ActionSituation): ProcessId | null {
   const { world, standing } = at;
   const capture = captures(world).find((process) => {
     if (process.health === 'down') return false;
     const actor = captureActor(process);
     return standing.lost
       ? actor.mayWrite
-      : actor.status().capture.spans.some(({ changefeed }) => expected(changefeed, at).state === 'stopped');
+      : actor
+          .status()
+          .capture.spans.some(({ changefeed }) => expectedChangefeed(changefeed, at).state === 'stopped');
   });
   const probing = standing.failover !== null && standing.failover.step !== 'idle';
-  return capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? SECOND_CLIENT : null);
+  return (
+    capture?.id ?? toolsOf(world).find(({ working }) => working)?.id ?? (probing ? DOWNSTREAM_CLIENT : null)
+  );
 }
 
-function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStatement | null {
+function whyNotSwitchOver({ scenario, world, standing }: ActionSituation): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
   if (standing.lost) return ['no.upstream-left'];
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
@@ -227,7 +234,7 @@ function whyNotSwitchOver({ scenario, world, standing }: Situation): RefusalStat
   return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 
-function whyNotRestore({ scenario, world, standing }: Situation): RefusalStatement | null {
+function whyNotRestore({ scenario, world, standing }: ActionSituation): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
   const changefeed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfChangefeed(id, world)));
   return changefeed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', changefeed];
@@ -248,7 +255,7 @@ function whyNoRawRange({
 }
 
 function metasIn(storage: string, world: World): readonly RedoMeta[] {
-  const folder = folderOf(storage) ?? '';
+  const folder = storageFolderOf(storage) ?? '';
   if (!world.hasProcess(REDO_STORE) || changefeedOfFolder(folder) === '') return [];
   const store = objectStoreActor(world.process(REDO_STORE));
   return store

@@ -1,5 +1,5 @@
 import type { ChangefeedId } from '../../model/ids.ts';
-import { reversedId } from '../../model/recovery.ts';
+import { reverseChangefeedId } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Progress } from '../run/progress.ts';
@@ -11,10 +11,10 @@ import { probeOf } from '../../systems/client/workloads/bank.ts';
 import type { SetChangefeed } from '../../systems/ticdc/msg.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { clientActor } from '../servers/clients.ts';
-import { enter, type Failover, OPERATOR } from './failover.ts';
-import { SECOND_CLIENT, startReversedChangefeed, startSecondClient } from './tools.ts';
+import { traceRecoveryPhase, type Failover, OPERATOR } from './failover.ts';
+import { DOWNSTREAM_CLIENT, startReversedChangefeed, startDownstreamClient } from './tools.ts';
 import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
-import type { Stage } from '../actions/handler.ts';
+import type { ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 
 /** The probe's settings in a run without a bank. The probe then finds the first account missing, and deletes it. */
@@ -33,7 +33,7 @@ export function followFailover(failover: Failover, { at, event }: TraceRecord): 
         ? failover
         : { ...failover, step: 'open', nextAt: at };
     case 'txn.committed':
-      return failover.step === 'probe' && event.client === SECOND_CLIENT
+      return failover.step === 'probe' && event.client === DOWNSTREAM_CLIENT
         ? { ...failover, step: 'served', nextAt: at }
         : failover;
     default:
@@ -42,14 +42,14 @@ export function followFailover(failover: Failover, { at, event }: TraceRecord): 
 }
 
 /** Takes the failover's next step if its condition is met, and schedules the next check. */
-export function advanceFailover(failover: Failover, on: Stage, progress: Progress): Failover {
+export function advanceFailover(failover: Failover, on: ActionContext, progress: Progress): Failover {
   const change = stepOf(failover, on, progress);
   return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
 }
 
 function stepOf(
   { step, switched, stopTs }: Failover,
-  on: Stage,
+  on: ActionContext,
   progress: Progress,
 ): Partial<Failover> | null {
   const { scenario, world } = on;
@@ -60,32 +60,32 @@ function stepOf(
     case 'drain':
       if (progress.checkpointOf(changefeed) < stopTs) return null;
       world.trace('', { kind: 'recovery.ended', process: OPERATOR, way: 'switchover', claimedTs: stopTs });
-      enter('reverse', world);
+      traceRecoveryPhase('reverse', world);
       return { step: 'remove' };
     case 'remove':
       return reverse(changefeed, on, progress);
     case 'create':
       // Wait for the reversed changefeed: only what is written after its start ts will reach the former upstream cluster.
-      return stateOfChangefeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
+      return stateOfChangefeed(reverseChangefeedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
     case 'open':
-      enter('first-commit', world);
+      traceRecoveryPhase('first-commit', world);
       // After a disaster the workloads stay off, so that the recovered state can be inspected and another recovery method tried.
-      if (!world.hasProcess(SECOND_CLIENT))
-        startSecondClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
+      if (!world.hasProcess(DOWNSTREAM_CLIENT))
+        startDownstreamClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
       return { step: 'probe' };
     case 'probe':
       probe(scenario, world);
       return null;
     case 'served':
     case 'idle':
-      world.trace('', { kind: 'recovery.served', client: SECOND_CLIENT });
+      world.trace('', { kind: 'recovery.served', client: DOWNSTREAM_CLIENT });
       return { step: 'idle', nextAt: Infinity };
   }
 }
 
 function stopWrites(
   changefeed: ChangefeedId,
-  { scenario, world }: Stage,
+  { scenario, world }: ActionContext,
   progress: Progress,
 ): Partial<Failover> | null {
   const stop: ClientStop = { kind: 'client.stop', bytes: ORDER_BYTES };
@@ -100,7 +100,7 @@ function stopWrites(
     changefeed,
     claimedTs: stopTs,
   });
-  enter('drain', world);
+  traceRecoveryPhase('drain', world);
   return { step: 'drain', stopTs };
 }
 
@@ -110,7 +110,7 @@ function stopWrites(
  */
 function reverse(
   changefeed: ChangefeedId,
-  { scenario, world, standing }: Stage,
+  { scenario, world, standing }: ActionContext,
   progress: Progress,
 ): Partial<Failover> | null {
   const owner = cdcOwner(world);
@@ -125,7 +125,7 @@ function reverse(
     world.inject(owner, order);
     return null;
   }
-  const reversed = reversedId(changefeed);
+  const reversed = reverseChangefeedId(changefeed);
   standing.changefeeds = new Set([reversed]);
   progress.forgetChangefeed(changefeed);
   world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
@@ -135,9 +135,9 @@ function reverse(
 
 /** Sends a probe transaction to the downstream cluster, and another whenever the client has given the last one up. */
 function probe(scenario: ScenarioDoc, world: World): void {
-  const client = world.process(SECOND_CLIENT);
+  const client = world.process(DOWNSTREAM_CLIENT);
   if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;
   const bank = scenario.workload.find((spec) => spec.kind === 'bank') ?? NO_BANK;
   const order: ClientDo = { kind: 'client.do', bytes: ORDER_BYTES, spec: probeOf(bank), typed: '' };
-  world.inject(SECOND_CLIENT, order);
+  world.inject(DOWNSTREAM_CLIENT, order);
 }

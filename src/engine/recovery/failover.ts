@@ -1,12 +1,12 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { RecoveryPhase } from '../../model/recovery.ts';
-import { reversedId } from '../../model/recovery.ts';
+import { reverseChangefeedId } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import { toolsOf } from './tools.ts';
-import type { Stage } from '../actions/handler.ts';
+import type { ActionContext } from '../actions/handler.ts';
 
 /**
  * The state of the operator's failover procedure, which runs around the recovery tools:
@@ -49,12 +49,15 @@ export function isRecovering(failover: Failover | null, world: World): boolean {
   return (failover !== null && failover.step !== 'idle') || toolsOf(world).some(({ working }) => working);
 }
 
-export function beginSwitchover(changefeed: ChangefeedId, { world, standing, progress }: Stage): void {
+export function beginSwitchover(
+  changefeed: ChangefeedId,
+  { world, standing, progress }: ActionContext,
+): void {
   standing.failover = { ...idleFailover(), step: 'stop-writes', nextAt: world.now, switched: changefeed };
-  progress.expectChangefeed(reversedId(changefeed));
-  enter('stop-writes', world);
+  progress.expectChangefeed(reverseChangefeedId(changefeed));
+  traceRecoveryPhase('stop-writes', world);
 }
 
-export function enter(phase: RecoveryPhase, world: World): void {
+export function traceRecoveryPhase(phase: RecoveryPhase, world: World): void {
   world.trace('', { kind: 'recovery.phase', process: OPERATOR, phase, keys: 0 });
 }

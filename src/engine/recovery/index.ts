@@ -1,15 +1,15 @@
 /** The entry point of disaster recovery. Nothing else in this folder is imported from outside. */
 export { AckedWrites } from './acked-writes.ts';
-export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNotToolAgain } from './actions.ts';
+export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNoToolRestart } from './actions.ts';
 export { isRecovering, type Failover } from './failover.ts';
 export { advanceFailover, followFailover } from './failover-steps.ts';
-export { dataLossOf, Losses } from './losses.ts';
+export { dataLossOf, DisasterLosses } from './losses.ts';
 export {
   changefeedIntoDatabase,
-  changefeedWithPoints,
+  changefeedWithSyncpoints,
   changefeedWithRedo,
   startReversedChangefeed,
-  startSecondClient,
+  startDownstreamClient,
   toolsOf,
   undoRowOf,
   undoSqlOf,

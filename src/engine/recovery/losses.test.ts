@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { Basis } from '../../checks/index.ts';
+import { SharedCheckState } from '../../checks/index.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import { recordKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { AckedWrites } from './acked-writes.ts';
-import { Losses } from './losses.ts';
+import { DisasterLosses } from './losses.ts';
 
 const DISASTER = { at: 0, command: 0, says: ['do.disaster'] } as const;
 const TABLES = initialTables([{ name: 'a' }]);
@@ -15,8 +15,8 @@ const KEYS = TABLES.flatMap(({ id }) => [0, 1, 2].map((handle) => recordKey(id, 
 test.each([1, 2, 3])('what a disaster has cost equals a recount after each event (seed %i)', (seed) => {
   const rng = Rng.fromSeed(seed);
   const pick = <T>(list: readonly T[]) => list[rng.below(list.length)] as T;
-  let basis = new Basis(undefined, false, [], 0, { initial: TABLES, jobs: [] });
-  let losses = new Losses(new AckedWrites(basis), null);
+  let basis = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
+  let losses = new DisasterLosses(new AckedWrites(basis), null);
   const changefeed = 'cf-1';
   for (let n = 1; n <= 400; n++) {
     const [ts, key, client] = [n as Ts, pick(KEYS), 'client-1'];

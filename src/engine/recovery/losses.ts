@@ -1,19 +1,19 @@
 import { Memo } from '../../base/memo.ts';
-import type { Basis } from '../../checks/index.ts';
+import type { SharedCheckState } from '../../checks/index.ts';
 import type { DataLoss, MissingTxn } from '../../model/drill.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { POINTS_IN_REACH } from '../../model/recovery.ts';
+import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { maxTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { keysNamed } from '../../model/verdict.ts';
-import type { Cause, Caveat } from '../../model/verdict.ts';
+import { firstKeysSorted } from '../../model/verdict.ts';
+import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
-import type { Age } from '../../model/figure-table.ts';
+import type { LagStats } from '../../model/figure-table.ts';
 import { AgeLog, ageOf } from '../figures/age-log.ts';
 
 interface Phase {
@@ -27,7 +27,7 @@ interface Lacking extends Pick<DataLoss, 'lostTxns' | 'tornTxns'> {
 }
 
 /** Measures what a disaster costs: which transactions are lost or torn, how old the recovered state is, and how long the recovery takes. */
-export class Losses {
+export class DisasterLosses {
   /** The newest syncpoints that an undo or a flashback can go to. */
   private points: readonly Ts[] = [];
   /** The timestamp up to which the redo log is complete. */
@@ -61,7 +61,7 @@ export class Losses {
     if (this.way !== 'switchover' || !this.ended)
       this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
-      this.points = [...this.points, event.primaryTs].slice(-POINTS_IN_REACH);
+      this.points = [...this.points, event.primaryTs].slice(-FLASHBACK_SYNCPOINTS_MAX);
     if (kind === 'redo.durable') this.durable = event.resolved;
     if (kind === 'syncpoint.written' || kind === 'redo.durable') this.noteReachable(at);
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
@@ -84,7 +84,7 @@ export class Losses {
    * The age of the recovery point over a time range, with syncpoints or a redo log. After a disaster without any recovery point,
    * `presentUs` is null.
    */
-  atRisk(from: SimTime, to: SimTime): Age {
+  atRisk(from: SimTime, to: SimTime): LagStats {
     const { reachable } = this;
     const disasterAt = this.phases[0]?.at ?? Infinity;
     const age = ageOf([reachable], from, Math.min(to, disasterAt));
@@ -125,7 +125,7 @@ export class Losses {
   }
 
   /** Returns what a disaster has cost, as damage for the verdict. `cause` is null if there was no disaster. */
-  caveats(cause: Cause | null): readonly Caveat[] {
+  caveats(cause: CausingCommand | null): readonly Caveat[] {
     if (cause === null) return [];
     const { gaveUp } = this;
     const { lostTxns, tornTxns, keys } = this.lacking();
@@ -142,8 +142,8 @@ export class Losses {
     ];
   }
 
-  clone(basis: Basis): Losses {
-    const copy = new Losses(this.acked.clone(basis), this.rewindable);
+  clone(basis: SharedCheckState): DisasterLosses {
+    const copy = new DisasterLosses(this.acked.clone(basis), this.rewindable);
     copy.points = this.points;
     copy.durable = this.durable;
     copy.reachable = this.reachable.upTo(Infinity);
@@ -163,7 +163,7 @@ export class Losses {
   private lacking() {
     return this.summed.get(this.acked.inputs, () => {
       const missing = this.acked.missing();
-      return { ...sumOf(missing), keys: keysNamed(new Set(missing.flatMap((txn) => txn.missing))) };
+      return { ...sumOf(missing), keys: firstKeysSorted(new Set(missing.flatMap((txn) => txn.missing))) };
     });
   }
 

@@ -3,7 +3,7 @@ import { redoFolder } from '../../formats/redo-log.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import type { ActionOf } from '../../model/command.ts';
 import type { ClusterName } from '../../model/ids.ts';
-import { folderOf, REDO_STORE } from '../../model/recovery.ts';
+import { storageFolderOf, REDO_STORE } from '../../model/recovery.ts';
 import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -19,10 +19,10 @@ import { Restore } from '../../systems/recovery/restore.ts';
 import type { ToolOptions } from '../../systems/recovery/tool.ts';
 import { Undo } from '../../systems/recovery/undo.ts';
 import { makeSpan } from '../../systems/ticdc/span.ts';
-import type { Stage } from '../actions/handler.ts';
-import { changefeedWithPoints, changefeedWithRedo, flashbackJob, zoneOf } from './tools.ts';
+import type { ActionContext } from '../actions/handler.ts';
+import { changefeedWithSyncpoints, changefeedWithRedo, flashbackJob, zoneOf } from './tools.ts';
 import { Builder } from '../servers/builder.ts';
-import { membersOf } from '../servers/members.ts';
+import { pdMemberIdsOf } from '../servers/members.ts';
 import { addObjectStore } from '../servers/targets.ts';
 
 /** Starts the tools of recovery and backup. */
@@ -31,17 +31,21 @@ const MIB = 1_048_576;
 
 export function startRecovery(
   { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
-  { scenario, world, standing }: Stage,
+  { scenario, world, standing }: ActionContext,
 ): void {
   const {
     id: changefeed,
     startKey,
     endKey,
     sink: ownSink,
-  } = must(way === 'redo' ? changefeedWithRedo(scenario) : changefeedWithPoints(scenario), 'changefeed');
+  } = must(way === 'redo' ? changefeedWithRedo(scenario) : changefeedWithSyncpoints(scenario), 'changefeed');
   startTool('recovery', scenario, world, (options) => {
     if (way === 'redo') {
-      const redo = { ...options, folder: folderOf(storage) ?? redoFolder(changefeed), drill: !standing.lost };
+      const redo = {
+        ...options,
+        folder: storageFolderOf(storage) ?? redoFolder(changefeed),
+        drill: !standing.lost,
+      };
       const database = sqlTargetOf(sink ?? ownSink);
       return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
     }
@@ -60,7 +64,7 @@ export function startRecovery(
 export function startBr(action: ActionOf['backup' | 'restore'], scenario: ScenarioDoc, world: World): void {
   const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
   const br = {
-    folder: must(folderOf(storage), 'folder'),
+    folder: must(storageFolderOf(storage), 'folder'),
     startKey,
     endKey,
     bytesPerS: ratelimit * MIB,
@@ -97,6 +101,6 @@ function startTool(
     'recovery-tool',
     cluster,
     zoneOf(cluster, scenario),
-    make({ process, pd: membersOf(cluster, scenario), config, rules, safeIntervalFor }),
+    make({ process, pd: pdMemberIdsOf(cluster, scenario), config, rules, safeIntervalFor }),
   );
 }

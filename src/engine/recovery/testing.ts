@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import { TS_MAX } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
@@ -32,7 +32,7 @@ export function variantOf(
 }
 
 /** A played run, with helpers to query its trace. Tests only. */
-export class Played {
+export class PlayedRun {
   readonly engine: Engine;
   private readonly records: TraceRecord[] = [];
 
@@ -63,11 +63,11 @@ export class Played {
     if (!action.ok) return action.error;
     const from = this.records.length;
     const done = this.engine.act(action.value);
-    if (!done.ok) return put(done.error, english);
+    if (!done.ok) return formatStatement(done.error, english);
     this.engine.advance(this.engine.at + thenS * S);
     for (const { event } of this.records.slice(from))
       if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
-        return put(event.reason, english);
+        return formatStatement(event.reason, english);
     return '';
   }
 

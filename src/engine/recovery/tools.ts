@@ -16,19 +16,19 @@ import { CaptureActor } from '../../systems/ticdc/capture.ts';
 import type { ConfiguredChangefeed } from '../../systems/ticdc/options.ts';
 import { StatusTap } from '../../systems/ticdc/status-tap.ts';
 import { Builder } from '../servers/builder.ts';
-import { membersOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
+import { pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
 
 /** The processes of disaster recovery. None of them exists until an action starts it. */
 
 /** The client that represents the application once it has moved to the downstream cluster. */
-export const SECOND_CLIENT: ProcessId = 'r-client-1';
+export const DOWNSTREAM_CLIENT: ProcessId = 'r-client-1';
 const SECOND_ETCD: ProcessId = 'r-etcd-1';
 const SECOND_CAPTURE: ProcessId = 'r-capture-a';
 /** The downstream client's first request id, above all those of upstream clients. */
 const FIRST_REQUEST = 100_000_000_001;
 
 /** The changefeed whose syncpoints a recovery uses; null if no changefeed has syncpoints. */
-export function changefeedWithPoints({ cluster }: ScenarioDoc) {
+export function changefeedWithSyncpoints({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined) ?? null;
 }
 
@@ -62,18 +62,24 @@ export function undoSqlOf({ actor }: Process): string {
   return actor instanceof Undo ? actor.sql : '';
 }
 
-export function startSecondClient(
+export function startDownstreamClient(
   workloads: readonly ClientWorkload[],
   scenario: ScenarioDoc,
   world: World,
 ): void {
   const { config, rules } = scenario;
   const actor = new ClientActor(
-    { process: SECOND_CLIENT, pd: RECOVERY_PD, config, rules, workloads },
+    { process: DOWNSTREAM_CLIENT, pd: RECOVERY_PD, config, rules, workloads },
     0,
     FIRST_REQUEST,
   );
-  new Builder(scenario, world).add(SECOND_CLIENT, 'client', 'recovery', zoneOf('recovery', scenario), actor);
+  new Builder(scenario, world).add(
+    DOWNSTREAM_CLIENT,
+    'client',
+    'recovery',
+    zoneOf('recovery', scenario),
+    actor,
+  );
 }
 
 /** Starts a capture and an etcd for the downstream cluster, with one changefeed back into the upstream cluster. */
@@ -91,7 +97,7 @@ export function startReversedChangefeed(
     ...{
       upstreamPd: RECOVERY_PD,
       recoveryPd: UPSTREAM_PD,
-      recoveryPdMembers: membersOf('upstream', scenario),
+      recoveryPdMembers: pdMemberIdsOf('upstream', scenario),
     },
     safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
     changefeeds: [{ ...changefeed, atUs: 0, endKey: '', spans: 1 }],

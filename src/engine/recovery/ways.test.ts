@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { must } from '../../base/assert.ts';
 import type { Ts } from '../../model/ts.ts';
-import { atOnce, Drill } from '../drill/drill.ts';
+import { runToCompletion, Drill } from '../drill/drill.ts';
 import { storyOf } from '../testing.ts';
-import { Played, S, variantOf } from './testing.ts';
+import { PlayedRun, S, variantOf } from './testing.ts';
 
 const CUT = 'at=4.6s fault id=cut fault=cut-link from=capture-b to=r-store-101';
 /** Plays a run to just after the disaster, with syncpoints, a redo log and a downstream cluster of three Regions. */
 const struck = (set: readonly string[] = []) =>
-  new Played(
+  new PlayedRun(
     variantOf(
       'dr-redo',
       [CUT, 'at=5.2s disaster'],
@@ -21,7 +21,7 @@ const struck = (set: readonly string[] = []) =>
 test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had promised, seed %i', (seed) => {
   const drill = Drill.of(storyOf('dr-redo', { seed, untilUs: (4.5 + seed / 4) * S, commands: [] }));
   if (!drill.ok) throw new Error(drill.error);
-  const { at, losses } = must(atOnce(drill.value.survey()).at(-1), 'prospect');
+  const { at, losses } = must(runToCompletion(drill.value.survey()).at(-1), 'prospect');
   for (const [way, mode] of [
     ['undo'],
     ['undo', 'reverse'],
@@ -29,7 +29,7 @@ test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had pro
     ['redo'],
     ['switchover'],
   ] as const) {
-    const { report, violations } = atOnce(drill.value.rehearse(at, way, mode));
+    const { report, violations } = runToCompletion(drill.value.rehearse(at, way, mode));
     expect({ ...report, violations }).toMatchObject({ way, equal: true, tornTxns: 0, violations: 0 });
     const { rpoMs, rtoMs, lostTxns, phases } = must(report, 'report');
     expect(phases.reduce((sum, { ms }) => sum + ms, 0)).toBeCloseTo(must(rtoMs, 'RTO'));
@@ -42,8 +42,8 @@ test.each(partOf([1, 2, 3, 4, 5]))('each way reaches what the watermarks had pro
 test('the commands of a rehearsal replay it', () => {
   const drill = Drill.of(storyOf('dr-undo'));
   if (!drill.ok) throw new Error(drill.error);
-  const { commands, report } = atOnce(drill.value.rehearse(4.2 * S, 'undo'));
-  expect(new Played(storyOf('dr-undo', { commands }), 14).bill).toEqual(report);
+  const { commands, report } = runToCompletion(drill.value.rehearse(4.2 * S, 'undo'));
+  expect(new PlayedRun(storyOf('dr-undo', { commands }), 14).bill).toEqual(report);
 });
 
 describe.each([
@@ -77,7 +77,7 @@ describe.each([
 });
 
 test('without a recovery the report finds the transfers that a second count finds torn', () => {
-  const run = new Played(storyOf('dr-nothing'), 7);
+  const run = new PlayedRun(storyOf('dr-nothing'), 7);
   const arrived = run
     .all('txn.prewrite-proposed')
     .filter(
@@ -112,7 +112,7 @@ test('without a recovery the report finds the transfers that a second count find
 });
 
 test('a flashback goes to an older syncpoint, outlives a restart of its store, and cannot be cancelled', () => {
-  const run = new Played(
+  const run = new PlayedRun(
     variantOf('dr-flashback', ['at=6s disaster'], ['workload[0].noteBytes=300', 'untilUs=30s']),
     6.1,
   );
@@ -156,7 +156,7 @@ describe('what cannot be done touches no data', () => {
     ['dr-undo', 1.5, 'no syncpoint was written'],
     ['dr-gc-too-short', 4, 'snapshot is older than GC safe point'],
   ])('%s, lost after %f s', (id, atS, answer) => {
-    const run = new Played(variantOf(id, []), atS);
+    const run = new PlayedRun(variantOf(id, []), atS);
     expect(run.type('recover way=undo')).toContain('has not been lost');
     run.type('disaster', 2);
     const before = run.writesDownstream;
@@ -165,7 +165,7 @@ describe('what cannot be done touches no data', () => {
   });
 
   test('a capture beside the second cluster may write until its lease ends', () => {
-    const run = new Played(variantOf('dr-undo', ['at=4s disaster'], ['cluster.captures[0].az=dr']), 4.1);
+    const run = new PlayedRun(variantOf('dr-undo', ['at=4s disaster'], ['cluster.captures[0].az=dr']), 4.1);
     expect(run.type('recover way=undo')).toContain('capture-a may');
     run.until('capture.session-lost');
     expect(run.type('recover way=undo', 5)).toBe('');
@@ -175,7 +175,10 @@ describe('what cannot be done touches no data', () => {
 
 test('a switchover outlives its captures, and then the first cluster follows the second', () => {
   const trouble = ['at=2s switchover', 'at=2.3s kill process=capture-b', 'at=3s restart process=capture-b'];
-  const run = new Played(variantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']), 3);
+  const run = new PlayedRun(
+    variantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']),
+    3,
+  );
   run.until('recovery.served');
   expect(run.type('switchover')).toContain('once a switchover has begun');
   expect(run.type('put key=a value=1')).toContain('the upstream cluster is the standby');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { RecoveryWay } from '../../model/recovery.ts';
+import type { RecoveryMethod } from '../../model/recovery.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ClientDo } from '../../systems/client/msg.ts';
 import type { Program, TxnSpec } from '../../systems/client/operations/txn-program.ts';
@@ -59,7 +59,7 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
   }
   run.advance(14.1 * S, Infinity);
 
-  const after = (way: RecoveryWay | null) => {
+  const after = (way: RecoveryMethod | null) => {
     const copy = run.clone();
     const records = [...before];
     copy.listener = (record) => records.push(record);

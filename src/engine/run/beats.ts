@@ -27,7 +27,7 @@ const cuedBy = (id: unknown, written: readonly Beat[]) =>
   written.filter((beat) => beat.id === id && 'kind' in beat.on);
 
 /** Fills in the text of the captions' timeline marks, which in a run hold only the caption's id. */
-export function withCaptionWords(marks: readonly MarkRow[], written: readonly Beat[]): MarkRow[] {
+export function withCaptionText(marks: readonly MarkRow[], written: readonly Beat[]): MarkRow[] {
   return marks.flatMap((mark) =>
     mark.kind === 'caption'
       ? cuedBy(mark.says, written).map(({ id, caption }) => ({ ...mark, says: caption, beat: id }))
@@ -39,7 +39,7 @@ export function withCaptionWords(marks: readonly MarkRow[], written: readonly Be
  * Follows the trace to learn when the events that captions wait for have happened. It keeps no caption text, so the text can change without
  * a new run. `written` is always the captions of the current document.
  */
-export class Beats {
+export class CaptionTracker {
   private readonly kinds: ReadonlySet<TraceKind>;
   /** For each cue, the number of matching records so far. */
   private matches: Int32Array;
@@ -50,8 +50,8 @@ export class Beats {
     this.matches = new Int32Array(cues.length);
   }
 
-  static of(written: readonly Beat[]): Beats {
-    return new Beats(cuesOf(written));
+  static of(written: readonly Beat[]): CaptionTracker {
+    return new CaptionTracker(cuesOf(written));
   }
 
   /** True if this tracker has counted every event that the captions `written` wait for. */
@@ -95,8 +95,8 @@ export class Beats {
     return { caption: newest?.caption ?? '', tryNext: newest?.tryNext ?? '' };
   }
 
-  clone(): Beats {
-    const copy = new Beats(this.cues);
+  clone(): CaptionTracker {
+    const copy = new CaptionTracker(this.cues);
     copy.matches = this.matches.slice();
     copy.seen = this.seen;
     return copy;

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
-import { DECLARATIONS, statementOf } from '../../model/actions/index.ts';
-import { asTyped } from '../../model/actions/raw.ts';
+import { ACTION_DECLARATIONS, actionStatement } from '../../model/actions/index.ts';
+import { typedActionStatement } from '../../model/actions/raw.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -19,14 +19,14 @@ import { advanceFailover, followFailover } from '../recovery/index.ts';
 import type { Failover } from '../recovery/index.ts';
 import { withRolesFilled } from '../actions/roles.ts';
 import type { Refusal } from '../api.ts';
-import { fromTheStart } from '../servers/captures.ts';
+import { isInitialChangefeed } from '../servers/captures.ts';
 import { Churn } from './churn.ts';
-import type { ActiveFault, Situation, Stage, Standing } from '../actions/handler.ts';
-import { discouraged, impossible, perform, saidOf } from '../actions/index.ts';
-import { FollowUp } from '../actions/follow-up.ts';
-import type { Giver } from '../actions/follow-up.ts';
+import type { ActiveFault, ActionSituation, ActionContext, CommandState } from '../actions/handler.ts';
+import { whyDiscouraged, whyImpossible, perform, actionStatementIn } from '../actions/index.ts';
+import { OrderTracker } from '../actions/follow-up.ts';
+import type { OrderOrigin } from '../actions/follow-up.ts';
 import type { RollingRestart } from '../actions/rolling-restart.ts';
-import { roll } from '../actions/rolling-restart.ts';
+import { stepRollingRestart } from '../actions/rolling-restart.ts';
 import type { Progress } from './progress.ts';
 
 /** A changefeed of the document that is yet to be created during the run. */
@@ -40,7 +40,7 @@ interface Awaited {
  * Carries out what the document schedules. At one moment the order is: changefeeds, churn, a rolling restart, a failover, open orders,
  * commands. It acts from outside the world, after all queue items of that moment.
  */
-export class Conductor implements Standing {
+export class ScheduleRunner implements CommandState {
   /** How many of the document's commands have been carried out or refused so far. */
   executed = 0;
   faults: readonly ActiveFault[] = [];
@@ -52,22 +52,22 @@ export class Conductor implements Standing {
   askedAt: ReadonlyMap<ChangefeedId, SimTime>;
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
-  jobs: Standing['jobs'] = [];
-  txns: Standing['txns'] = new Map();
-  readonly orders: FollowUp;
+  jobs: CommandState['jobs'] = [];
+  txns: CommandState['txns'] = new Map();
+  readonly orders: OrderTracker;
   rolling: RollingRestart | null = null;
   lost = false;
   failover: Failover | null = null;
-  demand: Standing['demand'] = null;
+  demand: CommandState['demand'] = null;
   isContinued = false;
   /** When to tell new or restarted clients that the run is continued; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
   private churns: Churn[];
 
-  constructor(scenario: ScenarioDoc, from: Conductor | null = null) {
+  constructor(scenario: ScenarioDoc, from: ScheduleRunner | null = null) {
     this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
-    this.orders = from?.orders.clone() ?? new FollowUp();
+    this.orders = from?.orders.clone() ?? new OrderTracker();
     if (from !== null) {
       this.executed = from.executed;
       this.faults = from.faults;
@@ -90,9 +90,9 @@ export class Conductor implements Standing {
     }
     const { changefeeds } = scenario.cluster;
     this.changefeeds = changefeedIds(changefeeds);
-    this.askedAt = new Map([...changefeedIds(changefeeds.filter(fromTheStart))].map((id) => [id, 0]));
+    this.askedAt = new Map([...changefeedIds(changefeeds.filter(isInitialChangefeed))].map((id) => [id, 0]));
     this.awaited = changefeeds
-      .filter((spec) => !fromTheStart(spec))
+      .filter((spec) => !isInitialChangefeed(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
     const root = Rng.fromSeed(scenario.seed);
     this.churns = scenario.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
@@ -162,8 +162,8 @@ export class Conductor implements Standing {
 
   private performDue(scenario: ScenarioDoc, world: World, progress: Progress): void {
     const { now } = world;
-    const stage = (giver: Omit<Giver, 'at'> | null): Stage => {
-      const on: Stage = {
+    const stage = (giver: Omit<OrderOrigin, 'at'> | null): ActionContext => {
+      const on: ActionContext = {
         ...{ scenario, world, standing: this, progress },
         give: (order) => this.orders.give(order, { ...must(giver, 'who gives an order'), at: now }, on),
       };
@@ -187,7 +187,10 @@ export class Conductor implements Standing {
     const { rolling } = this;
     if (rolling !== null && rolling.nextAt <= now) {
       this.rolling = world.external(() =>
-        roll(rolling, stage({ command: null, says: statementOf({ do: 'rollingRestart' }) })),
+        stepRollingRestart(
+          rolling,
+          stage({ command: null, says: actionStatement({ do: 'rollingRestart' }) }),
+        ),
       );
       return;
     }
@@ -201,15 +204,15 @@ export class Conductor implements Standing {
     if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
   }
 
-  situation(scenario: ScenarioDoc, world: World): Situation {
+  situation(scenario: ScenarioDoc, world: World): ActionSituation {
     return { scenario, world, standing: this };
   }
 
-  clone(scenario: ScenarioDoc): Conductor {
-    return new Conductor(scenario, this);
+  clone(scenario: ScenarioDoc): ScheduleRunner {
+    return new ScheduleRunner(scenario, this);
   }
 
-  private create({ spec }: Awaited, { world, give }: Stage): void {
+  private create({ spec }: Awaited, { world, give }: ActionContext): void {
     this.noteAsked(spec.id, world.now);
     this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
     // Skip a changefeed that was removed before it was due.
@@ -221,23 +224,23 @@ export class Conductor implements Standing {
     command: ScenarioCommand,
     scenario: ScenarioDoc,
     world: World,
-    stage: (giver: Omit<Giver, 'at'>) => Stage,
+    stage: (giver: Omit<OrderOrigin, 'at'>) => ActionContext,
   ): void {
     this.executed++;
     const id = `c${this.executed}`;
     const action = withRolesFilled(actionOf(command), world);
-    const reason = impossible(action, this.situation(scenario, world));
+    const reason = whyImpossible(action, this.situation(scenario, world));
     world.external(() => {
       if (reason !== null) {
         this.refusals = [...this.refusals, { id, at: world.now, action, reason }];
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      const against = discouraged(action, this.situation(scenario, world));
+      const against = whyDiscouraged(action, this.situation(scenario, world));
       if (against !== null)
         this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
-      const says = saidOf(action, world);
-      const given = DECLARATIONS[action.do].hashedAsTyped ? asTyped(action) : says;
+      const says = actionStatementIn(action, world);
+      const given = ACTION_DECLARATIONS[action.do].hashedAsTyped ? typedActionStatement(action) : says;
       world.trace('', { kind: 'command.applied', id, action: action.do, given, says });
       perform(action, stage({ command: this.executed - 1, says }));
     });

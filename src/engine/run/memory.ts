@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../model/trace.ts';
-import { padded, sizeOf } from '../../model/value.ts';
+import { paddedValue, sizeOf } from '../../model/value.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { firstBank } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -34,7 +34,7 @@ const ITEMS_BETWEEN_LOOKS = 512;
  * Estimates a run's memory from its events. A worker cannot ask how much memory it uses, and a run must stop at the same moment wherever it
  * is opened.
  */
-export class Memory {
+export class MemoryEstimate {
   /** The number of handled items at which the waiting items are counted again. */
   nextLook = 0;
   private kept = 0;
@@ -52,7 +52,7 @@ export class Memory {
       let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
       if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
       // A transfer holds its two rows even while it waits or loses a conflict, which leaves no record of them.
-      const rows = spec.kind === 'bank' ? 2 * heldOf(padded('', spec.noteBytes)) : 0;
+      const rows = spec.kind === 'bank' ? 2 * heldOf(paddedValue('', spec.noteBytes)) : 0;
       this.kept += spec.threads * (BYTES.thread + reads * BYTES.read + rows);
     }
   }
@@ -109,8 +109,8 @@ export class Memory {
     return this.kept + this.waiting;
   }
 
-  clone(): Memory {
-    return Object.assign(new Memory(this.scenario, this.budget), this);
+  clone(): MemoryEstimate {
+    return Object.assign(new MemoryEstimate(this.scenario, this.budget), this);
   }
 }
 

@@ -12,7 +12,7 @@ import { CLIENT, dealWorkloads } from '../servers/clients.ts';
 /** The most written keys remembered: enough to read a small run back in full, and little overhead in a large one. */
 const KEYS_WRITTEN_MAX = 128;
 
-export interface Operations {
+export interface RegionOperationCounts {
   readonly splits: number;
   readonly merges: number;
   readonly transfers: number;
@@ -217,7 +217,7 @@ export class Progress {
     return this.firstRound !== null && this.firstRound.size === 0;
   }
 
-  get operations(): Operations {
+  get operations(): RegionOperationCounts {
     return this.operationsDone;
   }
 

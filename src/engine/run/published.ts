@@ -4,7 +4,7 @@ import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** The highest resolved ts published for each Region's keys. A store forgets it when the subscription ends, but it remains valid. */
-export class Published {
+export class PublishedResolvedTs {
   private readonly highest: Map<RegionId, Ts>;
   /**
    * The parent of each pending split (`parents`), and the sources of finished merges (`merged`). Every replica reports a split or merge,
@@ -13,7 +13,7 @@ export class Published {
   private readonly parents: Map<RegionId, RegionId>;
   private readonly merged: Set<RegionId>;
 
-  constructor(from: Published | null = null) {
+  constructor(from: PublishedResolvedTs | null = null) {
     this.highest = new Map(from?.highest);
     this.parents = new Map(from?.parents);
     this.merged = new Set(from?.merged);

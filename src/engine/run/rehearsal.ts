@@ -100,7 +100,7 @@ function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
 }
 
 /** Returns a rehearsal's progress without `busyAt`, which changes with every sample. */
-export function progressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
+export function rehearsalProgressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
   if (rehearsal === null) return null;
   const { busyAt: _, ...progress } = rehearsal;
   return progress;

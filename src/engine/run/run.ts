@@ -7,16 +7,16 @@ import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { judgeDemand } from '../liveness/index.ts';
-import { isAtRest, isTargetComplete, restAfter } from '../outcome/rest.ts';
+import { isAtRest, isTargetComplete, nextIdleState } from '../outcome/rest.ts';
 import type { WriteListener } from '../outcome/service.ts';
-import { Conductor } from './conductor.ts';
-import type { Standing } from '../analysis/findings.ts';
+import { ScheduleRunner } from './conductor.ts';
+import type { CheckResults } from '../analysis/findings.ts';
 import { SAMPLE_US } from './rates.ts';
 import { judgeRehearsal } from './rehearsal.ts';
-import type { Watch } from './watch.ts';
+import type { RunMonitors } from './watch.ts';
 
 /** Observes and checks a run. It is not part of the run's state. */
-export interface Witness {
+export interface RunChecker {
   /**
    * Called with each record in order; returns events to append after it. `complete` names a changefeed whose target has every write as of
    * this record.
@@ -27,14 +27,14 @@ export interface Witness {
   /** Called when the run has ended. */
   end?(run: Run): void;
   /** Returns the check results at the run's current position. */
-  standing(run: Run): Standing;
+  standing(run: Run): CheckResults;
 }
 
 /** A run's restorable state. The caller supplies the document. */
 export interface RunParts {
   readonly world: World;
-  readonly watch: Watch;
-  readonly conductor: Conductor;
+  readonly watch: RunMonitors;
+  readonly conductor: ScheduleRunner;
   readonly state: RunState;
   readonly nextSampleAt: SimTime;
 }
@@ -48,11 +48,11 @@ export interface RunParts {
 export class Run {
   scenario: ScenarioDoc;
   readonly world: World;
-  readonly watch: Watch;
-  readonly conductor: Conductor;
+  readonly watch: RunMonitors;
+  readonly conductor: ScheduleRunner;
   state: RunState = 'running';
   /** The observer that checks the run; null if no checks run. */
-  witness: Witness | null = null;
+  witness: RunChecker | null = null;
   /** Called with each trace record; not part of the state. */
   listener: ((record: TraceRecord) => void) | null = null;
   /** Called after each sample; not part of the state. */
@@ -69,8 +69,8 @@ export class Run {
   constructor(
     scenario: ScenarioDoc,
     world: World,
-    watch: Watch,
-    conductor: Conductor = new Conductor(scenario),
+    watch: RunMonitors,
+    conductor: ScheduleRunner = new ScheduleRunner(scenario),
   ) {
     this.scenario = scenario;
     this.world = world;
@@ -210,7 +210,7 @@ export class Run {
   private drainsNow(): boolean {
     const { watch } = this;
     const before = watch.rest;
-    watch.rest = restAfter(before, this, this.expectsCommands);
+    watch.rest = nextIdleState(before, this, this.expectsCommands);
     return watch.rest.drained && !before.drained;
   }
 

@@ -1,15 +1,15 @@
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { buildWorld } from '../servers/build.ts';
 import { Run } from './run.ts';
-import { Watch } from './watch.ts';
+import { RunMonitors } from './watch.ts';
 
 /** Creates the run of a document at time 0, with its commands sorted. Fails with a one-line message if the cluster cannot be built. */
 export function startRun(scenario: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {
   const built = buildWorld(scenario);
   if (!built.ok) return built;
-  const sorted = { ...scenario, commands: inOrder(scenario.commands) };
-  return ok(new Run(sorted, built.value, new Watch(sorted, forPage, memoryBytes)));
+  const sorted = { ...scenario, commands: sortCommands(scenario.commands) };
+  return ok(new Run(sorted, built.value, new RunMonitors(sorted, forPage, memoryBytes)));
 }

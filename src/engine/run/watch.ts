@@ -7,18 +7,18 @@ import { physicalMs } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
-import { patienceOf } from '../outcome/patience.ts';
-import type { Patience } from '../outcome/patience.ts';
+import { thresholdsOf } from '../outcome/patience.ts';
+import type { TimeThresholds } from '../outcome/patience.ts';
 import { Positions } from '../outcome/positions.ts';
-import { RESTLESS } from '../outcome/rest.ts';
-import type { Rest } from '../outcome/rest.ts';
+import { NEVER_IDLE } from '../outcome/rest.ts';
+import type { IdleState } from '../outcome/rest.ts';
 import { ServiceMeter } from '../outcome/service.ts';
 import { changefeedIntoDatabase } from '../recovery/index.ts';
-import { Beats } from './beats.ts';
+import { CaptionTracker } from './beats.ts';
 import { pdLeader } from '../servers/pd.ts';
-import { Memory } from './memory.ts';
+import { MemoryEstimate } from './memory.ts';
 import { Progress } from './progress.ts';
-import { Published } from './published.ts';
+import { PublishedResolvedTs } from './published.ts';
 import { Rates } from './rates.ts';
 import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
 
@@ -34,17 +34,17 @@ export interface Lags {
  * The observers that are part of a run's state: what the run needs to continue, and what a frame shows. It is kept small, because every
  * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `Analysis`.
  */
-export class Watch {
+export class RunMonitors {
   readonly progress: Progress;
-  readonly patience: Patience;
+  readonly patience: TimeThresholds;
   readonly service: ServiceMeter;
   readonly positions: Positions;
   /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
-  readonly published: Published;
-  rest: Rest;
-  readonly beats: Beats;
+  readonly published: PublishedResolvedTs;
+  rest: IdleState;
+  readonly beats: CaptionTracker;
   readonly rates: Rates;
-  readonly memory: Memory;
+  readonly memory: MemoryEstimate;
   /** The state of the rehearsal; null if the document rehearses no plan. */
   rehearsal: Rehearsal | null;
   private readonly scenario: ScenarioDoc;
@@ -60,21 +60,21 @@ export class Watch {
     scenario: ScenarioDoc,
     forPage: boolean,
     memoryBytes: number = LIMITS.memoryBytes,
-    from: Watch | null = null,
+    from: RunMonitors | null = null,
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
     this.positions = new Positions(from?.positions);
-    this.published = new Published(from?.published);
+    this.published = new PublishedResolvedTs(from?.published);
     if (from === null) {
       this.progress = new Progress(scenario);
-      this.beats = Beats.of(scenario.beats);
+      this.beats = CaptionTracker.of(scenario.beats);
       this.rates = new Rates();
-      this.memory = new Memory(scenario, memoryBytes);
+      this.memory = new MemoryEstimate(scenario, memoryBytes);
       this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;
-      this.patience = patienceOf(scenario);
+      this.patience = thresholdsOf(scenario);
       this.service = new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
-      this.rest = RESTLESS;
+      this.rest = NEVER_IDLE;
       this.sinks = new Map(scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     } else {
       this.progress = from.progress.clone(scenario);
@@ -91,8 +91,8 @@ export class Watch {
     }
   }
 
-  clone(): Watch {
-    return new Watch(this.scenario, this.forPage, this.memory.budget, this);
+  clone(): RunMonitors {
+    return new RunMonitors(this.scenario, this.forPage, this.memory.budget, this);
   }
 
   /** Processes a trace record. Returns true if the record may have made the run idle. */

@@ -3,21 +3,21 @@ import { fail, ok } from '../../base/result.ts';
 import type { ZoneId, ClusterName, RegionId } from '../../model/ids.ts';
 import type { ClusterSpec, Distance, RegionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { RuleList } from '../../model/placement/rules.ts';
-import { firstRules } from '../../scenario/document/placement.ts';
-import { whyNotCluster } from '../../scenario/document/validate-cluster.ts';
+import { initialPlacementRules } from '../../scenario/document/placement.ts';
+import { clusterProblemOf } from '../../scenario/document/validate-cluster.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import type { ZoneLatencies } from '../../sim/network.ts';
 import { World } from '../../sim/world.ts';
 import { addReaders } from '../reads/index.ts';
 import { addStreams } from '../streaming/index.ts';
-import { addSecondDirection } from './bdr.ts';
+import { addReverseDirection } from './bdr.ts';
 import { Builder } from './builder.ts';
 import { addCaptures } from './captures.ts';
 import { addClients } from './clients.ts';
 import { addEtcd } from './etcd.ts';
 import { knownToPd, explicitLayout } from './explicit-layout.ts';
-import type { StorePlace } from './layout.ts';
-import { layOut } from './layout.ts';
+import type { StorePlacement } from './layout.ts';
+import { placeInitialRegions } from './layout.ts';
 import { addPd } from './pd.ts';
 import {
   addStores,
@@ -34,7 +34,7 @@ import { addTargets } from './targets.ts';
  * server last, since the order affects every fingerprint.
  */
 export function buildWorld(scenario: ScenarioDoc): Result<World> {
-  const problem = whyNotCluster(scenario);
+  const problem = clusterProblemOf(scenario);
   if (problem !== null) return fail(problem);
   const { azs: zones, distances } = scenario.cluster;
   const world = new World({
@@ -52,7 +52,7 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
       splitKeys,
       regions,
       replicas,
-      rules: firstRules(scenario.cluster),
+      rules: initialPlacementRules(scenario.cluster),
       firstRegionId: 1,
       firstPeerId: 1,
     },
@@ -72,7 +72,7 @@ export function buildWorld(scenario: ScenarioDoc): Result<World> {
   }
   addTargets(builder);
   for (const { id, bdrMode } of scenario.cluster.changefeeds)
-    if (bdrMode === true) addSecondDirection(id, builder);
+    if (bdrMode === true) addReverseDirection(id, builder);
   const unbuilt = scenario.cluster.streaming === undefined ? null : addStreams(builder);
   if (hasReaders(scenario)) addReaders(builder);
   return unbuilt === null ? ok(world) : fail(unbuilt);
@@ -104,11 +104,13 @@ interface ClusterPlan {
 function addCluster(
   builder: Builder,
   cluster: ClusterName,
-  stores: readonly StorePlace[],
+  stores: readonly StorePlacement[],
   plan: ClusterPlan,
 ): void {
   const placed =
-    plan.regions === undefined ? layOut({ stores, ...plan }) : explicitLayout(plan.splitKeys, plan.regions);
+    plan.regions === undefined
+      ? placeInitialRegions({ stores, ...plan })
+      : explicitLayout(plan.splitKeys, plan.regions);
   // Give PD this state directly, since stores cannot report what operators have configured in PD.
   const isGiven =
     plan.regions !== undefined ||

@@ -10,17 +10,17 @@ import type { World } from '../../sim/world.ts';
 import { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { CaptureOptions } from '../../systems/ticdc/options.ts';
 import type { Builder } from './builder.ts';
-import { etcdMembersOf, membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
-import { tablesOf } from './tables.ts';
+import { etcdMembersOf, pdMemberIdsOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
+import { tablesOptionOf } from './tables.ts';
 
 /** True if the captures create this changefeed themselves when they start. The engine creates the others when they are due. */
-export function fromTheStart(changefeed: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
+export function isInitialChangefeed(changefeed: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
   return changefeed.atUs === 0 && changefeed.after === undefined;
 }
 
 export function addCaptures(builder: Builder): void {
   const { cluster } = builder.scenario;
-  const changefeeds = cluster.changefeeds.filter(fromTheStart);
+  const changefeeds = cluster.changefeeds.filter(isInitialChangefeed);
   cluster.captures.forEach(({ az: zone }, i) => addCapture(builder, i, zone, changefeeds));
 }
 
@@ -30,7 +30,7 @@ export function joinCapture(zone: ZoneId, builder: Builder): void {
 }
 
 /** The name that the next capture to join will have. */
-export function nextCapture(world: World): ProcessId {
+export function nextCaptureId(world: World): ProcessId {
   return captureProcess(captures(world).length);
 }
 
@@ -42,7 +42,7 @@ function addCapture(
 ): void {
   const { scenario } = builder;
   const process = captureProcess(index);
-  const pdMembers = membersOf('upstream', scenario);
+  const pdMembers = pdMemberIdsOf('upstream', scenario);
   const etcdMembers = etcdMembersOf(scenario);
   // Each capture starts with a different etcd member, as etcd's clients spread over its members.
   const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
@@ -51,7 +51,7 @@ function addCapture(
     ...{ etcd: turned[0] ?? '', etcdMembers: turned },
     ...{ upstreamPd: UPSTREAM_PD, recoveryPd: RECOVERY_PD },
     safeIntervalFor: rawDelaysOf(scenario).safeIntervalFor,
-    ...tablesOf(scenario),
+    ...tablesOptionOf(scenario),
     ...(pdMembers.length > 1 ? { upstreamPdMembers: pdMembers } : {}),
   });
   builder.add(process, 'capture', 'upstream', zone, actor);
@@ -110,7 +110,7 @@ export function captureRows(world: World): CaptureRow[] {
 }
 
 /** Returns the captures that consider themselves the owner, the most recently elected first. */
-export function owners(world: World, changefeed?: ChangefeedId): Process[] {
+export function claimedOwners(world: World, changefeed?: ChangefeedId): Process[] {
   const revisionOf = (process: Process) => captureActor(process).ownerRevision;
   return captures(world, changefeed)
     .filter((process) => revisionOf(process) > 0)
@@ -119,5 +119,5 @@ export function owners(world: World, changefeed?: ChangefeedId): Process[] {
 
 /** The running capture that is the owner; undefined if there is none. */
 export function cdcOwner(world: World, changefeed?: ChangefeedId): ProcessId | undefined {
-  return owners(world, changefeed).find(({ health }) => health === 'up')?.id;
+  return claimedOwners(world, changefeed).find(({ health }) => health === 'up')?.id;
 }

@@ -3,7 +3,7 @@ import { DEFAULT_SINK } from '../../model/sink-uri.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
-import { captureActor, captures, owners } from './captures.ts';
+import { captureActor, captures, claimedOwners } from './captures.ts';
 
 /** A changefeed's definition in etcd, as far as any capture has seen it; null until one has. */
 export function infoOfChangefeed(changefeed: ChangefeedId, world: World): ChangefeedSpec | null {
@@ -24,7 +24,7 @@ export function statusOfChangefeed(changefeed: ChangefeedId, world: World) {
 }
 
 export function ownerRow(changefeed: ChangefeedId, world: World) {
-  const owner = owners(world, changefeed).find(({ health }) => health !== 'down');
+  const owner = claimedOwners(world, changefeed).find(({ health }) => health !== 'down');
   if (owner === undefined) return undefined;
   return captureActor(owner)
     .status()

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replay } from '../incidents/testing.ts';
+import { replayIncident } from '../incidents/testing.ts';
 
 const MIXED = { kind: 'mixed', id: 'mixed', threads: 4, keys: 8, thinkUs: '20ms', readPercent: 0 };
 const COUNTER = { kind: 'counter', id: 'counter', threads: 4, keys: 3 };
@@ -12,7 +12,7 @@ describe('with two clients', () => {
     ['locks, mixed, counter', [LOCKS, MIXED, COUNTER]],
     ['counter, mixed, locks, mixed', [COUNTER, MIXED, LOCKS, { ...MIXED, id: 'more' }]],
   ])('no lock is also written by a plain put: %s', (_, workload) => {
-    const { all, engine } = replay({ seconds: 0.5, cluster: { clients: 2 }, workload, script: [] });
+    const { all, engine } = replayIncident({ seconds: 0.5, cluster: { clients: 2 }, workload, script: [] });
     const keysOf = (op: string) =>
       new Set(all('client.invoked').flatMap((each) => (each.op === op ? [each.key] : [])));
     const [locks, plain] = [keysOf('cas'), keysOf('put')];
@@ -23,7 +23,7 @@ describe('with two clients', () => {
   });
 
   test('a changefeed that waits for the first puts of the second client is created', () => {
-    const { all } = replay({
+    const { all } = replayIncident({
       seconds: 2,
       cluster: {
         clients: 2,

@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { putsThreadKeys, runsUpstream, withoutReaders } from '../../scenario/workloads/traits.ts';
@@ -8,8 +8,8 @@ import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/index.ts';
 import type { WorkloadSpec } from '../../systems/client/index.ts';
 import type { Builder } from './builder.ts';
-import { membersOf, UPSTREAM_PD } from './members.ts';
-import { tablesOf } from './tables.ts';
+import { pdMemberIdsOf, UPSTREAM_PD } from './members.ts';
+import { tablesOptionOf } from './tables.ts';
 
 /** The first client, which carries out the operations that a user types. */
 export const CLIENT: ProcessId = 'client-1';
@@ -30,14 +30,14 @@ export function addClients(builder: Builder): void {
   const { config, rules, workload, cluster } = builder.scenario;
   const dealt = dealWorkloads(builder.scenario);
   const threads = workload.reduce((sum, spec) => sum + spec.threads, 0);
-  const pdMembers = membersOf('upstream', builder.scenario);
+  const pdMembers = pdMemberIdsOf('upstream', builder.scenario);
   for (const [i, workloads] of dealt.entries()) {
     const othersPut = dealt.some((each) => each !== workloads && each.some(putsThreadKeys));
     const process = i === 0 ? CLIENT : `client-${i + 1}`;
     const options = {
       ...{ process, pd: UPSTREAM_PD, config, rules },
       ...(pdMembers.length > 1 ? { pdMembers } : {}),
-      ...tablesOf(builder.scenario),
+      ...tablesOptionOf(builder.scenario),
       workloads,
       ...(othersPut ? { lockThreadOffset: threads } : {}),
     };
@@ -61,8 +61,8 @@ export function clientActor(process: Process): ClientActor {
 }
 
 /** How long the unanswered operations have waited. Latencies alone would look best when the slowest operations never end. */
-export function unansweredIn(world: World): Sketch {
-  const waits = new Sketch();
+export function unansweredAgesIn(world: World): QuantileSketch {
+  const waits = new QuantileSketch();
   for (const process of world.allProcesses()) {
     if (process.kind !== 'client' || process.health === 'down') continue;
     waits.merge(clientActor(process).unanswered(world.now));

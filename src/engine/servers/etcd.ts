@@ -8,7 +8,7 @@ import type { EtcdMember } from '../../systems/etcd/member.ts';
 import { OWNER_PREFIX, StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
 import { ETCD } from './members.ts';
-import { etcdInside, pdMembers } from './pd.ts';
+import { embeddedEtcd, pdMembers } from './pd.ts';
 
 /**
  * Adds etcd as a separate process, if the document has one; otherwise etcd is embedded in PD. Captures keep their metadata in etcd, and so
@@ -54,7 +54,7 @@ function etcdOf(world: World): EtcdActor | EtcdMember | null {
 function memberInPd(world: World): EtcdMember | null {
   let best: EtcdMember | null = null;
   for (const process of pdMembers(world)) {
-    const member = etcdInside(world, process);
+    const member = embeddedEtcd(world, process);
     if (member === null || world.process(process).health === 'down') continue;
     if (best === null || member.leads || (!best.leads && member.revision > best.revision)) best = member;
   }

@@ -3,7 +3,7 @@ import type { Peer } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { RegionSpec } from '../../scenario/document/document.ts';
 import type { Known } from '../../systems/pd/index.ts';
-import type { PlacedRegion, StorePlace } from './layout.ts';
+import type { PlacedRegion, StorePlacement } from './layout.ts';
 import { storeProcess } from './stores.ts';
 
 /** Returns the upstream cluster's Regions on the stores that the document assigns them to. */
@@ -32,7 +32,7 @@ export function explicitLayout(splitKeys: readonly string[], regions: readonly R
 }
 
 export function knownToPd(
-  stores: readonly StorePlace[],
+  stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
   replicas: number,
 ): Known {

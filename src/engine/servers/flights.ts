@@ -4,7 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { SERVERS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss, isReconnecting, type Prospect } from '../../sim/prospects.ts';
+import { isLoss, isReconnecting, type DeliveryForecast } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
@@ -48,7 +48,7 @@ export function backlogRows(world: World): BacklogRow[] {
 }
 
 /** Returns the flags of a row that say that its message will be lost, or has to wait. */
-export function marksOf(prospect: Prospect): Pick<FlightRow, 'doomed' | 'waits'> {
+export function flightFlagsOf(prospect: DeliveryForecast): Pick<FlightRow, 'doomed' | 'waits'> {
   return { doomed: isLoss(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
@@ -135,7 +135,7 @@ function rowOf(delivery: Delivery, world: World): FlightRow {
     sentAt,
     dueAt,
     bytes: message.bytes,
-    ...marksOf(world.prospect(delivery)),
+    ...flightFlagsOf(world.prospect(delivery)),
   };
 }
 
@@ -180,7 +180,7 @@ export function shapeOf(message: Message): FlightShape {
 }
 
 /** Reduces a Raft batch to its messages for `region`. Any other message, and a batch with none for that Region, is returned unchanged. */
-export function partFor(message: Message, region: number): Message {
+export function batchPartFor(message: Message, region: number): Message {
   if (message.kind !== 'raft.batch') return message;
   const batch = message as RaftBatch;
   const part: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest';
 import { decodeRawKey } from '../../model/key.ts';
 import { rangesTouch } from '../../model/region.ts';
-import { layOut } from './layout.ts';
+import { placeInitialRegions } from './layout.ts';
 
 const NINE = Array.from({ length: 9 }, (_, i) => ({ id: i + 1, az: `az-${Math.floor(i / 3) + 1}` }));
 
 test('a hundred Regions on nine stores: no hole, every zone has a replica, leaders and peers balance', () => {
   const splitKeys = Array.from({ length: 99 }, (_, i) => `k${String(i).padStart(3, '0')}`);
-  const placed = layOut({ stores: NINE, splitKeys, replicas: 3, firstRegionId: 1, firstPeerId: 1 });
+  const placed = placeInitialRegions({
+    stores: NINE,
+    splitKeys,
+    replicas: 3,
+    firstRegionId: 1,
+    firstPeerId: 1,
+  });
   expect(placed).toHaveLength(100);
   const leaders = new Map<number, number>();
   const peers = new Map<number, number>();
@@ -31,7 +37,7 @@ test('a hundred Regions on nine stores: no hole, every zone has a replica, leade
 });
 
 test('without split keys there is one Region over everything, and with fewer zones than replicas it still fits', () => {
-  const [only] = layOut({
+  const [only] = placeInitialRegions({
     stores: [
       { id: 101, az: 'dr' },
       { id: 102, az: 'dr' },
@@ -54,6 +60,12 @@ test('without split keys there is one Region over everything, and with fewer zon
 });
 
 test('boundaries are encoded user keys', () => {
-  const placed = layOut({ stores: NINE, splitKeys: ['g'], replicas: 3, firstRegionId: 1, firstPeerId: 1 });
+  const placed = placeInitialRegions({
+    stores: NINE,
+    splitKeys: ['g'],
+    replicas: 3,
+    firstRegionId: 1,
+    firstPeerId: 1,
+  });
   expect(decodeRawKey(placed[0]?.region.endKey ?? '')).toBe('g');
 });

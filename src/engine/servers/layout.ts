@@ -8,7 +8,7 @@ import type { PlacementRule, RuleList } from '../../model/placement/rules.ts';
 import { RULE_ROLES, rulesFor } from '../../model/placement/rules.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import type { RawResolvedTs } from '../../model/settings/cdc.ts';
-import { labelled } from '../../scenario/document/placement.ts';
+import { withZoneLabel } from '../../scenario/document/placement.ts';
 
 /** A Region of the new cluster and the store whose peer campaigns first. */
 export interface PlacedRegion {
@@ -18,7 +18,7 @@ export interface PlacedRegion {
   readonly given?: { readonly bytes: number; readonly keys: number; readonly pending: readonly PeerId[] };
 }
 
-export interface StorePlace {
+export interface StorePlacement {
   readonly id: StoreId;
   readonly az: ZoneId;
   readonly labels?: Labels;
@@ -33,7 +33,7 @@ export interface StorePlace {
 }
 
 export interface LayoutSpec {
-  readonly stores: readonly StorePlace[];
+  readonly stores: readonly StorePlacement[];
   /** The Regions' boundaries as user keys, ascending: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   readonly replicas: number;
@@ -48,7 +48,7 @@ export interface LayoutSpec {
  * to the store with the fewest peers, in a zone that the Region does not have yet if possible. If there are placement rules, they decide
  * instead, and their bounds also divide Regions.
  */
-export function layOut(spec: LayoutSpec): PlacedRegion[] {
+export function placeInitialRegions(spec: LayoutSpec): PlacedRegion[] {
   const { replicas, rules = null } = spec;
   const stores = spec.stores.filter((store) => store.learners !== true);
   const learnerStores = spec.stores.filter((store) => store.learners === true);
@@ -91,7 +91,7 @@ interface Chosen {
   readonly role?: 'voter' | 'learner';
 }
 
-function inTurn(stores: readonly StorePlace[], turn: number): StorePlace[] {
+function inTurn(stores: readonly StorePlacement[], turn: number): StorePlacement[] {
   const start = turn % stores.length;
   return [...stores.slice(start), ...stores.slice(0, start)];
 }
@@ -102,11 +102,11 @@ function inTurn(stores: readonly StorePlace[], turn: number): StorePlace[] {
  */
 function chooseByRules(
   rules: readonly PlacementRule[],
-  stores: readonly StorePlace[],
+  stores: readonly StorePlacement[],
   load: ReadonlyMap<StoreId, number>,
   led: Map<StoreId, number>,
 ): Chosen[] {
-  const emptiest = stores.map(labelled).sort((a, b) => (load.get(a.id) ?? 0) - (load.get(b.id) ?? 0));
+  const emptiest = stores.map(withZoneLabel).sort((a, b) => (load.get(a.id) ?? 0) - (load.get(b.id) ?? 0));
   const chosen = placeRegion(rules, emptiest)
     .flatMap(({ rule, store }) =>
       store === null ? [] : [{ id: store.id, rank: RULE_ROLES.indexOf(rule.role), rule }],
@@ -118,15 +118,15 @@ function chooseByRules(
 }
 
 function chooseStores(
-  stores: readonly StorePlace[],
+  stores: readonly StorePlacement[],
   replicas: number,
   turn: number,
   load: ReadonlyMap<StoreId, number>,
-): StorePlace[] {
+): StorePlacement[] {
   const round = inTurn(stores, turn);
-  const chosen: StorePlace[] = [round[0] as StorePlace];
+  const chosen: StorePlacement[] = [round[0] as StorePlacement];
   while (chosen.length < replicas) {
-    let best: StorePlace | null = null;
+    let best: StorePlacement | null = null;
     let bestScore = Infinity;
     for (const store of round) {
       if (chosen.includes(store)) continue;
@@ -137,7 +137,7 @@ function chooseStores(
         bestScore = score;
       }
     }
-    chosen.push(best as StorePlace);
+    chosen.push(best as StorePlacement);
   }
   return chosen;
 }

@@ -17,8 +17,8 @@ import { recordKey } from '../../model/record-key.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
-import { writtenOut } from '../../model/value.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { expandPadding } from '../../model/value.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, storyOf } from '../testing.ts';
 import { everyDdlWithCrashes, tablesInStores } from './testing.ts';
@@ -123,7 +123,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
           workload: story.workload.map((spec) =>
             spec.kind === 'bank' ? { ...spec, ...TIDB_DEFAULTS } : spec,
           ),
-          commands: inOrder([
+          commands: sortCommands([
             ...story.commands.filter((command) => command.do !== 'fault'),
             { at: 2 * S, do: 'txnBegin', txn, mode: 'pessimistic' },
             { at: 2 * S, do: 'txnUpdate', txn, account: 0, rows: 40, rowBytes: 20_000 },
@@ -137,7 +137,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
       expect([engine.drained, committed.onePc > 10, named[0]?.state]).toEqual([true, true, 'committed']);
       executed(engine.written()[0]?.text ?? '');
       const upstream = must(tablesUpstream(engine)['bank.accounts'], 'accounts');
-      expect(tablesThere()['bank.accounts']).toEqual(upstream.map((row) => row.map(writtenOut)));
+      expect(tablesThere()['bank.accounts']).toEqual(upstream.map((row) => row.map(expandPadding)));
     },
   );
 

@@ -13,11 +13,11 @@ export function pdProcesses(count: number): ProcessId[] {
 }
 
 /** The PD members that a cluster's stores, captures and clients talk to. */
-export function membersOf(cluster: ClusterName, scenario: ScenarioDoc): readonly ProcessId[] {
+export function pdMemberIdsOf(cluster: ClusterName, scenario: ScenarioDoc): readonly ProcessId[] {
   return cluster === 'upstream' ? pdProcesses(1 + scenario.cluster.pd.otherAzs.length) : [RECOVERY_PD];
 }
 
 /** The processes through which captures reach etcd: the separate etcd, or the PD members that embed it. */
 export function etcdMembersOf(scenario: ScenarioDoc): readonly ProcessId[] {
-  return scenario.cluster.etcd === null ? membersOf('upstream', scenario) : [ETCD];
+  return scenario.cluster.etcd === null ? pdMemberIdsOf('upstream', scenario) : [ETCD];
 }

@@ -16,7 +16,7 @@ import { PdActor } from '../../systems/pd/index.ts';
 import type { Known, PdOptions } from '../../systems/pd/index.ts';
 import { R_GC_SAFEPOINT, serviceOf, StatusTap } from '../../systems/ticdc/index.ts';
 import type { Builder } from './builder.ts';
-import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
+import { ETCD, pdMemberIdsOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { firstRecoveryRegion, storeProcess } from './stores.ts';
 
 /** How many Region ids are reserved for the downstream cluster. */
@@ -48,7 +48,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
     cluster === 'upstream' && builder.scenario.cluster.recovery !== null
       ? { ...withReaders, reservedRegionIds: { from, to: from + RECOVERY_REGION_IDS } }
       : withReaders;
-  const members = membersOf(cluster, builder.scenario);
+  const members = pdMemberIdsOf(cluster, builder.scenario);
   const hasEtcd = cluster === 'upstream' && builder.scenario.cluster.etcd === null;
   const separateEtcd = members.length > 1 ? { etcd: ETCD } : {};
   members.forEach((process, i) => {
@@ -137,7 +137,7 @@ export function regionAt(key: string, cluster: ClusterName, world: World): Regio
 }
 
 /** The etcd member embedded in a PD member; null if etcd is a separate process. */
-export function etcdInside(world: World, process: ProcessId): EtcdMember | null {
+export function embeddedEtcd(world: World, process: ProcessId): EtcdMember | null {
   const { actor } = world.process(process);
   return actor instanceof PdServer ? actor.etcd : null;
 }
@@ -182,6 +182,6 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
 }
 
 /** True if an unsafe recovery has made this store Tombstone. PD would reject a real one at its start. */
-export function isGivenUp(id: ProcessId, world: World): boolean {
+export function isStoreGivenUp(id: ProcessId, world: World): boolean {
   return pdOf(world).state.hasFailed(id);
 }

@@ -50,7 +50,7 @@ export function regionsOf(
 }
 
 /** Returns a test of whether a Region still exists. A store that was down may hold a Region that has been merged into another. */
-export function currentAmong(regions: ReadonlyMap<RegionId, Region>): (region: Region) => boolean {
+export function regionExistsAmong(regions: ReadonlyMap<RegionId, Region>): (region: Region) => boolean {
   const table = new RegionTable<{ readonly region: Region }>();
   for (const region of [...regions.values()].sort((a, b) => (a.startKey < b.startKey ? -1 : 1)))
     table.upsert({ region });

@@ -1,6 +1,6 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
-import { isGivenUp, pdOf } from './pd.ts';
+import { isStoreGivenUp, pdOf } from './pd.ts';
 import { hasDisk, isStore, storeActor, storeOf, storeProcess } from './stores.ts';
 
 /**
@@ -12,7 +12,7 @@ export function unequalRegions(world: World): readonly RegionId[] {
   for (const { region } of pdOf(world).state.regions()) {
     const [first, ...others] = region.peers
       .filter(({ storeId }) => hasDisk(world.process(storeProcess(storeId))))
-      .filter(({ storeId }) => !isGivenUp(storeProcess(storeId), world))
+      .filter(({ storeId }) => !isStoreGivenUp(storeProcess(storeId), world))
       .map(({ storeId }) => storeOf(world, storeId));
     if (first !== undefined && !others.every((other) => first.agreesWith(other, region.id)))
       unequal.push(region.id);
@@ -21,7 +21,7 @@ export function unequalRegions(world: World): readonly RegionId[] {
 }
 
 /** The sum of the applied indexes of a Region's replicas. */
-export function appliedInAll(region: RegionId, world: World): number {
+export function sumOfAppliedIndexes(region: RegionId, world: World): number {
   return [...world.allProcesses()]
     .filter(isStore)
     .flatMap((process) => [...storeActor(process).replicas()])

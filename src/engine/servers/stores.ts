@@ -10,8 +10,8 @@ import type { World } from '../../sim/world.ts';
 import type { StoreOptions } from '../../systems/tikv/index.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
 import { Builder } from './builder.ts';
-import type { PlacedRegion, StorePlace } from './layout.ts';
-import { membersOf } from './members.ts';
+import type { PlacedRegion, StorePlacement } from './layout.ts';
+import { pdMemberIdsOf } from './members.ts';
 import { storesWithCities } from '../../scenario/document/cities.ts';
 
 /** The first store id of the downstream cluster. The scenario limits allow at most a hundred upstream stores. */
@@ -30,25 +30,25 @@ export function storeProcess(id: StoreId): ProcessId {
   return id >= FIRST_RECOVERY_STORE ? `r-store-${id}` : `store-${id}`;
 }
 
-export function upstreamStores(scenario: ScenarioDoc): StorePlace[] {
+export function upstreamStores(scenario: ScenarioDoc): StorePlacement[] {
   return storesWithCities(scenario.cluster).map((store, i) => ({ id: i + 1, ...store }));
 }
 
-export function recoveryStores(count: number, zone: ZoneId): StorePlace[] {
+export function recoveryStores(count: number, zone: ZoneId): StorePlacement[] {
   return Array.from({ length: count }, (_, i) => ({ id: FIRST_RECOVERY_STORE + i, az: zone }));
 }
 
 export function addStores(
   builder: Builder,
   cluster: ClusterName,
-  stores: readonly StorePlace[],
+  stores: readonly StorePlacement[],
   placed: readonly PlacedRegion[],
 ): void {
   const { scenario, strings, chance } = builder;
   const { config, rules } = scenario;
   const { cachesTimestamps } = rawDelaysOf(scenario);
   const regions = placed.map((entry) => entry.region);
-  const pdMembers = membersOf(cluster, scenario);
+  const pdMembers = pdMemberIdsOf(cluster, scenario);
   const [pd = ''] = pdMembers;
   const storeProcesses = processesOf(cluster, stores);
   const sizes = new Map(
@@ -75,7 +75,10 @@ export function addStores(
 }
 
 /** The process of each store id. Upstream, the map also covers stores that may be added during the run. */
-function processesOf(cluster: ClusterName, stores: readonly StorePlace[]): ReadonlyMap<StoreId, ProcessId> {
+function processesOf(
+  cluster: ClusterName,
+  stores: readonly StorePlacement[],
+): ReadonlyMap<StoreId, ProcessId> {
   const ids =
     cluster === 'upstream'
       ? Array.from({ length: LIMITS.stores }, (_, i) => i + 1)

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { engineOf, lighter, loadedUntil, storyOf } from '../testing.ts';
+import { engineOf, withLighterLoad, loadedUntil, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
 
@@ -57,7 +57,7 @@ test('at each watermark a topic has one moment of the bank, whatever was sent tw
 });
 
 test('each changefeed is compared by itself, also where two write to one server', () => {
-  const engine = engineOf(lighter(storyOf('many-changefeeds'), 5), false);
+  const engine = engineOf(withLighterLoad(storyOf('many-changefeeds'), 5), false);
   const rows = () => engine.frame().targets.map(({ changefeed, difference }) => [changefeed, difference]);
   engine.advance(4 * S);
   const lacking = engine.frame().targets.filter((row) => (row.difference?.missing ?? 0) > 0);
@@ -96,7 +96,7 @@ test('a reader leaves alone what another changefeed writes to its topic in anoth
 });
 
 test('a new writer goes on with the next file, and none is overwritten', () => {
-  const engine = engineOf(lighter(storyOf('storage-sink'), 5), false);
+  const engine = engineOf(withLighterLoad(storyOf('storage-sink'), 5), false);
   const puts: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'storage.put' && event.keys.length > 0) puts.push(event.path);
@@ -144,7 +144,7 @@ test('a database that commits and cannot say so has the rows already: the change
   const reasons: string[] = [];
   let writer = '';
   engine.onRecord = ({ event }) => {
-    if (event.kind === 'changefeed.state-changed') reasons.push(put(event.reason, english));
+    if (event.kind === 'changefeed.state-changed') reasons.push(formatStatement(event.reason, english));
     if (event.kind === 'sink.sent') writer = event.capture.replace(/#.*/, '');
     if (event.kind === 'sql.committed') committed = true;
   };
@@ -174,7 +174,10 @@ test('a queue that is away makes the changefeed warn, and nothing is lost', () =
       { at: 9 * S, do: 'restart', process: 'kafka-1' },
     ],
   });
-  const engine = engineOf({ ...lighter(scenario, 5), untilUs: 14 * S, stopWhenDrained: false }, false);
+  const engine = engineOf(
+    { ...withLighterLoad(scenario, 5), untilUs: 14 * S, stopWhenDrained: false },
+    false,
+  );
   const states: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed') states.push(event.state);

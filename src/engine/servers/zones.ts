@@ -2,7 +2,7 @@ import type { ZoneId } from '../../model/ids.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
-import { isGivenUp } from './pd.ts';
+import { isStoreGivenUp } from './pd.ts';
 import { hasDisk } from './stores.ts';
 
 /** Returns the document's zones, and any new zones in which stores have been added since. */
@@ -24,7 +24,7 @@ export function processesToKill(zone: ZoneId, world: World): Process[] {
 
 export function processesToRestart(zone: ZoneId, world: World): Process[] {
   return ofZone(zone, world).filter(
-    (process) => process.health === 'down' && hasDisk(process) && !isGivenUp(process.id, world),
+    (process) => process.health === 'down' && hasDisk(process) && !isStoreGivenUp(process.id, world),
   );
 }
 
@@ -41,7 +41,7 @@ function ofZone(zone: ZoneId, world: World): Process[] {
  * True if a disaster destroys this process. It takes every upstream store and PD member, and spares clients and any other server in the
  * downstream cluster's zone.
  */
-export function endsWithUpstream({ cluster, kind, zone }: Process, scenario: ScenarioDoc): boolean {
+export function isLostInDisaster({ cluster, kind, zone }: Process, scenario: ScenarioDoc): boolean {
   if (cluster !== 'upstream' || kind === 'client') return false;
   return kind === 'store' || kind === 'pd' || zone !== scenario.cluster.recovery?.az;
 }

@@ -8,11 +8,11 @@ import { parseSql, parseViewName } from '../../model/streaming/sql.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { sized } from '../../systems/streaming/msg.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Handler, Situation, Stage } from '../actions/handler.ts';
+import type { Handler, ActionSituation, ActionContext } from '../actions/handler.ts';
 import { tell } from '../actions/orders.ts';
 import { whyDown, whyNoProcess } from '../actions/refusals.ts';
 import { clustersOf } from './cluster.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 
 /** A message to a process, or a function that changes it directly. */
 type Effect = Parameters<typeof sized>[0] | (() => void);
@@ -22,7 +22,7 @@ type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
 /** Builds a handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
-  ordersOf: (action: ActionOf[K], at: Situation) => readonly Order[],
+  ordersOf: (action: ActionOf[K], at: ActionSituation) => readonly Order[],
 ): Handler<K> {
   return {
     whyNot: (action, at) => {
@@ -40,7 +40,7 @@ function handler<K extends ActionKind>(
 }
 
 /** Applies an effect to a process. An SQL statement is tracked until its answer; other messages take effect on arrival. */
-function send(process: ProcessId, body: Effect, { world, give }: Stage): void {
+function send(process: ProcessId, body: Effect, { world, give }: ActionContext): void {
   if (typeof body === 'function') return body();
   const message = sized(body);
   if (body.kind === 'stream.sql')
@@ -50,8 +50,8 @@ function send(process: ProcessId, body: Effect, { world, give }: Stage): void {
 
 function inClusters(
   stream: string | undefined,
-  { scenario, world }: Situation,
-  orderFor: (cluster: Cluster) => Order,
+  { scenario, world }: ActionSituation,
+  orderFor: (cluster: StreamingCluster) => Order,
 ): Order[] {
   const all = clustersOf(scenario, world);
   const named = all.filter(({ spec }) => stream === undefined || spec.id === stream);
@@ -62,8 +62,8 @@ function inClusters(
 
 function toView(
   { view, stream }: { readonly view: string; readonly stream?: string },
-  at: Situation,
-  orderFor: (view: StoredView, cluster: Cluster) => Order,
+  at: ActionSituation,
+  orderFor: (view: StoredView, cluster: StreamingCluster) => Order,
 ): Order[] {
   const parsed = parseViewName(view);
   return inClusters(stream, at, (cluster) => {

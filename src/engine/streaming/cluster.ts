@@ -53,12 +53,12 @@ export function processesOf(spec: StreamingSpec): ProcessId[] {
   return [metaOf(spec.id), ...nodesOf(spec), storageOf(spec.id), frontendOf(spec.id)];
 }
 
-export function clustersOf({ cluster }: ScenarioDoc, world: World): Cluster[] {
-  return (cluster.streaming ?? []).map((spec) => new Cluster(spec, world));
+export function clustersOf({ cluster }: ScenarioDoc, world: World): StreamingCluster[] {
+  return (cluster.streaming ?? []).map((spec) => new StreamingCluster(spec, world));
 }
 
 /** Access to all the processes of one streaming cluster at one moment. */
-export class Cluster {
+export class StreamingCluster {
   readonly meta: MetaState;
   readonly frontend: FrontendActor;
 

@@ -1,15 +1,15 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { suitsViews, parseSinkUri } from '../../model/sink-uri.ts';
+import { canFeedViews, parseSinkUri } from '../../model/sink-uri.ts';
 import { frontendOf, metaOf, nodesOf, storageOf } from '../../model/streaming/spec.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { isTable, upstreamsOf } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 import { clustersOf } from './cluster.ts';
-import { heldBy, usualAgeUs } from './held.ts';
+import { whyViewIsLate, usualAgeUs } from './held.ts';
 
 /** What the outcome needs to know about a materialized view. */
 export interface ViewPosition {
@@ -28,9 +28,9 @@ export interface ViewPosition {
   readonly process: ProcessId;
   readonly servers: Readonly<Record<'meta' | 'frontend' | 'storage' | 'broker', ProcessId>>;
   readonly nodes: readonly ProcessId[];
-  readonly expiries: Cluster['expiries'];
+  readonly expiries: StreamingCluster['expiries'];
   /** Returns what the view waits for inside its cluster, outermost first; empty while it is on time. */
-  readonly heldBy: () => readonly ViewHeld[];
+  readonly heldBy: () => readonly ViewHoldReason[];
   /** Returns the links that carry the rows of the view's graph, and of the views that it reads. */
   readonly channels: () => readonly (readonly [from: ProcessId, to: ProcessId])[];
 }
@@ -62,13 +62,13 @@ export function viewPositions(
       },
       nodes: nodesOf(cluster.spec),
       expiries: () => cluster.expiries(),
-      heldBy: () => heldBy(view, cluster),
+      heldBy: () => whyViewIsLate(view, cluster),
       channels: () => channelsOf(view, cluster),
     }));
   });
 }
 
-function channelsOf(view: StoredView, cluster: Cluster): (readonly [ProcessId, ProcessId])[] {
+function channelsOf(view: StoredView, cluster: StreamingCluster): (readonly [ProcessId, ProcessId])[] {
   const { graphs, version, env } = cluster.meta;
   const views = new Set(graphs.find((graph) => graph.includes(view)) ?? [view]);
   for (const each of views) for (const upstream of upstreamsOf(each, version)) views.add(upstream);
@@ -80,11 +80,11 @@ function channelsOf(view: StoredView, cluster: Cluster): (readonly [ProcessId, P
   });
 }
 
-function canRead({ meta: { env } }: Cluster, sink: string): boolean {
+function canRead({ meta: { env } }: StreamingCluster, sink: string): boolean {
   const parsed = parseSinkUri(sink);
   return (
     parsed.ok &&
-    suitsViews(parsed.value) &&
+    canFeedViews(parsed.value) &&
     parsed.value.server === env.broker &&
     parsed.value.topic === env.topic
   );

@@ -2,12 +2,12 @@ import type { EpochCell } from '../../model/streaming/rows.ts';
 import { databaseOf, type Epoch } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { cursorOn, readersOf, isTable, type StoredView } from '../../systems/streaming/version.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 
 const CELLS_MAX = 8;
 
 /** Chooses the epochs shown on a view's card: those that it and its peer views have committed, those of the last query, and then the newest. */
-export function epochCellsOf(view: StoredView, cluster: Cluster): EpochCell[] {
+export function epochCellsOf(view: StoredView, cluster: StreamingCluster): EpochCell[] {
   const { meta, frontend } = cluster;
   const { views, params } = meta.version;
   const peers = views.filter(
@@ -35,7 +35,7 @@ export function epochCellsOf(view: StoredView, cluster: Cluster): EpochCell[] {
   });
 }
 
-function stateOf(epoch: Epoch, view: StoredView, cluster: Cluster): EpochCell['state'] {
+function stateOf(epoch: Epoch, view: StoredView, cluster: StreamingCluster): EpochCell['state'] {
   const { meta } = cluster;
   if (epoch <= view.committed) {
     const isOwed = readersOf(view, meta.version).some((reader) => cursorOn(view, reader) < epoch);

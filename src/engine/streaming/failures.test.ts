@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
-import { SCOPES } from '../../model/streaming/spec.ts';
+import { COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import { SLOW_TRANSFERS, stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { runTrial } from '../sweep/trial.ts';
 import { storyOf } from '../testing.ts';
-import { Played } from './testing.ts';
+import { PlayedStreams } from './testing.ts';
 
 const { accounts, levels, total, alike, ledger, auditAccounts, auditRich } = VIEWS;
 /** Six views: node 1 has views of both databases, and node 2 only `levels`. */
@@ -55,9 +55,11 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   // Isolation makes no difference if all views restart anyway.
   const rows = MATRIX.filter(([, , , affected]) => isolation || affected[1] !== ALL);
   test.each(rows)('who restarts for %s', (_, actions, cause, affected) => {
-    const run = Played.of(...SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation }))).to(2.5);
+    const run = PlayedStreams.of(
+      ...COMMIT_SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation })),
+    ).to(2.5);
     for (const action of actions) {
-      for (const scope of SCOPES) run.do(action.replace('$', scope));
+      for (const scope of COMMIT_SCOPES) run.do(action.replace('$', scope));
       run.wait(0.2);
     }
     expect(run.to(5.5).late).toEqual([]);
@@ -68,7 +70,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
   });
 
   test('a database that cannot start again holds the others only without it', () => {
-    const run = Played.of(stream(SIX, { isolation })).to(2.5).do('kill process=mv-compute-3');
+    const run = PlayedStreams.of(stream(SIX, { isolation })).to(2.5).do('kill process=mv-compute-3');
     run.sql('RECOVER');
     expect(run.to(7).late).toHaveLength(isolation ? 2 : 6);
     expect(run.view('audit.rich').why).toMatch(/^restarting for 4.50 s: .* ← mv-compute-3 is down$/);
@@ -78,7 +80,7 @@ describe.each([true, false])('with isolation %s', (isolation) => {
 
 describe('the object store', () => {
   const slowed = (by: string) =>
-    Played.of(stream([accounts, levels, total]))
+    PlayedStreams.of(stream([accounts, levels, total]))
       .to(3)
       .do(`fault id=f fault=slow-link from=mv-compute-1 to=mv-s3 addUs=${by}`);
 
@@ -101,7 +103,7 @@ describe('the object store', () => {
   });
 
   test('fails an upload after 3 s when it refuses connections', () => {
-    const run = Played.of(stream([accounts]))
+    const run = PlayedStreams.of(stream([accounts]))
       .to(2.5)
       .do('kill process=mv-s3')
       .to(6.5);
@@ -114,7 +116,7 @@ describe('the object store', () => {
 });
 
 test('restarts back off from 20 ms to 5 s', () => {
-  const run = Played.of(stream([accounts])).to(0.5);
+  const run = PlayedStreams.of(stream([accounts])).to(0.5);
   const atMs: number[] = [];
   run.engine.onRecord = ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000);
   run.do('kill process=mv-compute-1').to(17);
@@ -129,7 +131,7 @@ test('restarts back off from 20 ms to 5 s', () => {
 test.each(['meta', 'compute-1', 'compute-2', 's3'])(
   'nothing is lost wherever in a checkpoint %s crashes',
   (process) => {
-    const run = Played.of(stream([accounts, levels, alike])).to(1.5);
+    const run = PlayedStreams.of(stream([accounts, levels, alike])).to(1.5);
     for (const afterMs of [0.3, 0.7, 1.2, 15, 31, 32, 33, 45, 52.5, 53, 54]) {
       run
         .do('sql text=FLUSH')
@@ -145,7 +147,7 @@ test.each(['meta', 'compute-1', 'compute-2', 's3'])(
 
 test('a join that outgrows memory fails its actor, until it is dropped', () => {
   const workload = [{ ...SLOW_TRANSFERS, accounts: 150, endAtUs: 1 }];
-  const run = new Played(
+  const run = new PlayedStreams(
     streamingStory([stream([accounts])], { id: 'test', title: '', shows: '', workload }),
   ).to(2.5);
   const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
@@ -164,7 +166,7 @@ test('every scope catches up after random trouble @full', () => {
 }, 180_000);
 
 test('commits that take longer than the time between checkpoints need a change, and slow ones that keep up do not', () => {
-  const run = Played.of(
+  const run = PlayedStreams.of(
     stream([accounts], { commitUs: 1_300_000 }),
     stream([accounts], { id: 'cured', commitUs: 1_300_000, checkpointFrequency: 2 }),
   ).to(20);

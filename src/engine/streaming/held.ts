@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../model/ids.ts';
 import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import { laggardOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
 import type { Pending } from '../../systems/streaming/meta/state.ts';
 import { whoRestarts } from '../../systems/streaming/scope.ts';
@@ -14,16 +14,16 @@ import {
   viewOf,
 } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 
 /** In a healthy cluster, a barrier is committed within `BARRIER_US`, and a changefeed sends its next watermark within `WATERMARK_US`. */
 const BARRIER_US = US_PER_S;
 const WATERMARK_US = 1_500 * US_PER_MS;
 
-type Chain = readonly ViewHeld[];
+type Chain = readonly ViewHoldReason[];
 
 /** Returns why a view is late, as a chain from what it waits for down to the cause; empty if it is not late. */
-export function heldBy(view: StoredView, cluster: Cluster): Chain {
+export function whyViewIsLate(view: StoredView, cluster: StreamingCluster): Chain {
   const { meta, world, spec } = cluster;
   const {
     restart,
@@ -51,18 +51,18 @@ export function heldBy(view: StoredView, cluster: Cluster): Chain {
 }
 
 /** The greatest age that a view reaches between two commits while nothing delays it. */
-export function usualAgeUs({ meta }: Cluster): number {
+export function usualAgeUs({ meta }: StreamingCluster): number {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   return barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
 }
 
-function firstAway(processes: readonly ProcessId[], { world }: Cluster): Chain {
+function firstAway(processes: readonly ProcessId[], { world }: StreamingCluster): Chain {
   for (const { id, health } of processes.map((process) => world.process(process)))
     if (health !== 'up') return [[`late.${health}`, id]];
   return [];
 }
 
-function ofOpening(view: StoredView, cluster: Cluster): Chain {
+function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
   const views = whoRestarts([view.name], cluster.meta.version).flat();
   const away = firstAway(
     [...views.map((each) => cluster.processOf(each)), storageOf(cluster.spec.id)],
@@ -72,13 +72,13 @@ function ofOpening(view: StoredView, cluster: Cluster): Chain {
   return away.length > 0 || loading === undefined ? away : ofStorage(loading, cluster);
 }
 
-function ofStorage(view: StoredView, cluster: Cluster): Chain {
+function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
   const storage = storageOf(cluster.spec.id);
   return [['late.storage', cluster.processOf(view), storage], ...firstAway([storage], cluster)];
 }
 
 /** Returns what holds a barrier, starting at the first view on its path that has not reported it. */
-function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain {
+function ofBarrier(view: StoredView, barrier: Pending, cluster: StreamingCluster): Chain {
   const { meta, world } = cluster;
   const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
   const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
@@ -97,7 +97,7 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain 
  * Returns why meta has not committed a barrier. One commit takes one checkpoint of a graph. The disk adds to `commitUs`, so meta also falls
  * behind when that equals the checkpoint interval.
  */
-function ofCommit(view: StoredView, { meta, world, spec }: Cluster): Chain {
+function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Chain {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   const intervalUs = barrierIntervalUs * checkpointFrequency;
   if (spec.commitUs < intervalUs)
@@ -112,13 +112,13 @@ function ofCommit(view: StoredView, { meta, world, spec }: Cluster): Chain {
  */
 function holderAmong<T extends { readonly view: StoredView; readonly share: Pending }>(
   open: readonly T[],
-  cluster: Cluster,
+  cluster: StreamingCluster,
 ): T | undefined {
   if (cluster.spec.barrierRpc === 'stream') return open[0];
   return open.find(({ view, share }) => cluster.actorOf(view)?.owes(share.epoch) ?? true) ?? open[0];
 }
 
-function ofActor(view: StoredView, cluster: Cluster): Chain {
+function ofActor(view: StoredView, cluster: StreamingCluster): Chain {
   const process = cluster.processOf(view);
   const storage = storageOf(cluster.spec.id);
   const away = firstAway([process], cluster);
@@ -135,7 +135,7 @@ function ofActor(view: StoredView, cluster: Cluster): Chain {
 }
 
 /** True if a view that is catching up has nothing left to do but join its graph. */
-function hasReadItsInput(view: StoredView, { meta, spec }: Cluster): boolean {
+function hasReadItsInput(view: StoredView, { meta, spec }: StreamingCluster): boolean {
   return (
     view.snapshotRows === null &&
     !isOverloaded(view) &&
@@ -143,17 +143,17 @@ function hasReadItsInput(view: StoredView, { meta, spec }: Cluster): boolean {
   );
 }
 
-function ofUpstream(view: StoredView, cluster: Cluster): Chain {
+function ofUpstream(view: StoredView, cluster: StreamingCluster): Chain {
   const { version } = cluster.meta;
   for (const { name } of upstreamsOf(view, version).sort((a, b) => upToTsOf(a) - upToTsOf(b))) {
-    const chain = heldBy(viewOf(version, name), cluster);
+    const chain = whyViewIsLate(viewOf(version, name), cluster);
     if (chain.length > 0) return [['late.upstream', name], ...chain];
   }
   return [];
 }
 
 /** Returns why a view is late whose barriers pass but bring no new data. */
-function ofInput(view: StoredView, cluster: Cluster): Chain {
+function ofInput(view: StoredView, cluster: StreamingCluster): Chain {
   const { meta, world, spec } = cluster;
   if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendOf(spec.id)]];
   const merging = mergingInto(meta, meta.graphs.find((graph) => graph.includes(view)) ?? []);

@@ -2,18 +2,18 @@ import { describe, expect, test } from 'vitest';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { stream, VIEWS } from '../../scenario/library/streaming-parts.ts';
-import { Played } from './testing.ts';
+import { PlayedStreams } from './testing.ts';
 
 const { accounts, levels, rich, auditAccounts } = VIEWS;
 
 /** Plays a cluster in which `levels` is alone on node 2, and the database `audit` is on node 3. */
-function played(changes: Partial<StreamingSpec> = {}): Played {
-  return Played.of(
+function played(changes: Partial<StreamingSpec> = {}): PlayedStreams {
+  return PlayedStreams.of(
     stream([accounts, levels, rich, auditAccounts], { nodeTimeoutUs: 4 * US_PER_S, ...changes }),
   ).to(3.5);
 }
 
-const nodesOf = (run: Played) => run.reports[0]?.views.map(({ process }) => Number(process.at(-1)));
+const nodesOf = (run: PlayedStreams) => run.reports[0]?.views.map(({ process }) => Number(process.at(-1)));
 
 test.each(['compute-1', 'meta', 'frontend'])('a short freeze of %s restarts nothing', (name) => {
   const run = played().do(`pause process=mv-${name}`).wait(2.5).do(`resume process=mv-${name}`).wait(2);

@@ -1,6 +1,6 @@
 import { encodeRawKey } from '../../model/key.ts';
 import { recordKey } from '../../model/record-key.ts';
-import type { RowWay } from '../../model/streaming/rows.ts';
+import type { BalanceByStage } from '../../model/streaming/rows.ts';
 import { storageOf } from '../../model/streaming/spec.ts';
 import { ACCOUNTS, decodeRow, isRow } from '../../model/table-row.ts';
 import type { Cell } from '../../model/table-row.ts';
@@ -13,13 +13,13 @@ import type { StoredView } from '../../systems/streaming/version.ts';
 import { readAt } from '../../systems/tikv/mvcc.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import { brokerActor, objectStoreActor } from '../servers/targets.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 
 const ACCOUNT = 0;
 const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
 
 /** The balance of one account at each stage from TiKV to the published view, read where it is stored. Null without a table of the accounts. */
-export function rowPathOf(cluster: Cluster): RowWay | null {
+export function rowPathOf(cluster: StreamingCluster): BalanceByStage | null {
   const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;
   const actor = cluster.actorOf(table)?.state.operators.rows.find([ACCOUNT])[0]?.row[1] ?? null;
@@ -33,7 +33,7 @@ export function rowPathOf(cluster: Cluster): RowWay | null {
   };
 }
 
-function inTikv({ world }: Cluster): Cell {
+function inTikv({ world }: StreamingCluster): Cell {
   const stores = [...world.allProcesses()].filter(
     (process) => isStore(process) && process.cluster === 'upstream',
   );
@@ -44,7 +44,7 @@ function inTikv({ world }: Cluster): Cell {
   return isRow(value) ? (decodeRow(ACCOUNTS, value)[0] ?? null) : null;
 }
 
-function inTopic({ plan }: StoredView, { world, meta: { env } }: Cluster): Cell {
+function inTopic({ plan }: StoredView, { world, meta: { env } }: StreamingCluster): Cell {
   const logs = brokerActor(world.process(env.broker)).status().get(env.topic) ?? [];
   const records = logs.flatMap(
     (log) => log.slice(0).findLast(({ changes }) => changes[0]?.key === KEY) ?? [],
@@ -54,7 +54,7 @@ function inTopic({ plan }: StoredView, { world, meta: { env } }: Cluster): Cell 
   );
 }
 
-function published({ id }: StoredView, { world, frontend, spec }: Cluster): Cell {
+function published({ id }: StoredView, { world, frontend, spec }: StreamingCluster): Cell {
   const view = frontend.version?.views.find((each) => each.id === id && isReadable(each));
   const store = objectStoreActor(world.process(storageOf(spec.id)));
   for (const path of view === undefined ? [] : pathsAt(view, view.committed).reverse()) {

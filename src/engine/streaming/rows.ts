@@ -1,5 +1,5 @@
-import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
-import { SOURCE } from '../../model/streaming/spec.ts';
+import type { InputQueueRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import { FEED_SOURCE_NAME } from '../../model/streaming/spec.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { namesOf } from '../../systems/streaming/meta/state.ts';
@@ -13,9 +13,9 @@ import {
 } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import { clustersOf, processesOf } from './cluster.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 import { epochCellsOf } from './epochs.ts';
-import { heldBy } from './held.ts';
+import { whyViewIsLate } from './held.ts';
 import { rowPathOf } from './row-path.ts';
 
 export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
@@ -35,7 +35,7 @@ export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
   });
 }
 
-export function viewRows(cluster: Cluster): ViewRow[] {
+export function viewRows(cluster: StreamingCluster): ViewRow[] {
   const { version, graphs } = cluster.meta;
   return version.views.map((view) => ({
     name: view.name,
@@ -51,7 +51,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
     ready: cluster.meta.job(view).pending.filter(({ collected }) => collected).length,
     rows: view.history.at(-1)?.rows ?? 0,
     ageUs: cluster.ageUs(view),
-    heldBy: heldBy(view, cluster),
+    heldBy: whyViewIsLate(view, cluster),
     logBytes: logBytesOf(view),
     logFor: namesOf(readersOf(view, version).filter((reader) => cursorOn(view, reader) < view.committed)),
     inputs: pipesOf(view, cluster),
@@ -59,7 +59,7 @@ export function viewRows(cluster: Cluster): ViewRow[] {
   }));
 }
 
-function stateOf(view: StoredView, { meta }: Cluster): ViewRow['state'] {
+function stateOf(view: StoredView, { meta }: StreamingCluster): ViewRow['state'] {
   const { restart, joined } = meta.job(view);
   if (view.lost.length > 0) return 'truncated';
   if (restart !== null) return 'restarting';
@@ -67,11 +67,18 @@ function stateOf(view: StoredView, { meta }: Cluster): ViewRow['state'] {
   return joined || view.committed === 0 ? 'running' : 'catching-up';
 }
 
-function pipesOf(view: StoredView, cluster: Cluster): PipeRow[] {
+function pipesOf(view: StoredView, cluster: StreamingCluster): InputQueueRow[] {
   const { meta } = cluster;
   const actor = cluster.actorOf(view);
   if (isTable(view))
-    return [{ from: SOURCE, kind: 'feed', rows: actor?.backlog ?? 0, barriers: actor?.barriers.length ?? 0 }];
+    return [
+      {
+        from: FEED_SOURCE_NAME,
+        kind: 'feed',
+        rows: actor?.backlog ?? 0,
+        barriers: actor?.barriers.length ?? 0,
+      },
+    ];
   return upstreamsOf(view, meta.version).map((upstream, i) => ({
     from: upstream.name,
     kind: meta.hasChannel(upstream, view) ? 'channel' : 'log',

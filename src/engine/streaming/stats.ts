@@ -1,5 +1,5 @@
 import { copyOf } from '../../base/copy.ts';
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { StreamEvent } from '../../model/events/streaming.ts';
 import type { StreamReport } from '../../model/streaming/rows.ts';
 import { metaOf } from '../../model/streaming/spec.ts';
@@ -8,20 +8,20 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { physicalMs } from '../../model/ts.ts';
-import { putChain } from '../../model/words/statement.ts';
-import type { Vocabulary } from '../../model/words/statement.ts';
+import { formatCauseChain } from '../../model/words/statement.ts';
+import type { MessageTexts } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Series } from '../analysis/series.ts';
 import { clustersOf } from './cluster.ts';
-import type { Cluster } from './cluster.ts';
+import type { StreamingCluster } from './cluster.ts';
 import { viewRows } from './rows.ts';
 
 const RESTARTS_MAX = 500;
 
 class ViewStats {
-  readonly age = new Sketch();
-  readonly changefeedLag = new Sketch();
+  readonly age = new QuantileSketch();
+  readonly changefeedLag = new QuantileSketch();
   /**
    * The rows that the view's actor has processed: in total (`taken`), up to each uncommitted barrier (`marks`), and up to the last commit
    * (`saved`).
@@ -36,7 +36,7 @@ class ViewStats {
 class ClusterStats {
   readonly views = new Map<ViewName, ViewStats>();
   readonly restarts: StreamReport['restarts'][number][] = [];
-  readonly barrierUs = new Sketch();
+  readonly barrierUs = new QuantileSketch();
   /** The largest size that the views' logs have had. */
   logKeptBytes = 0;
   rowsRepeated = 0;
@@ -95,7 +95,7 @@ class ClusterStats {
 }
 
 /** Counts the uncollected barriers from meta's state, because the trace does not show a barrier that a DROP completes or a restart discards. */
-function openBarriersOf({ meta, spec, world }: Cluster): StreamReport['openBarriers'] {
+function openBarriersOf({ meta, spec, world }: StreamingCluster): StreamReport['openBarriers'] {
   const open = [...meta.jobs.values()].flatMap(({ pending }) =>
     pending.filter(({ collected }) => !collected),
   );
@@ -133,12 +133,12 @@ export class StreamStats {
     }
   }
 
-  report(world: World, words: Vocabulary): StreamReport[] {
+  report(world: World, words: MessageTexts): StreamReport[] {
     return clustersOf(this.scenario, world).map((cluster) => {
       const { id, barrierRpc } = cluster.spec;
       const { views, restarts, barrierUs, logKeptBytes, rowsRepeated } =
         this.clusters.get(id) ?? new ClusterStats();
-      const ms = (sketch: Sketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
+      const ms = (sketch: QuantileSketch, percent: number) => (sketch.quantile(percent) ?? 0) / US_PER_MS;
       const rows = viewRows(cluster).map(({ name, process, state, committed, safe, heldBy }) => {
         const { age, changefeedLag } = views.get(name) ?? new ViewStats();
         return {
@@ -149,7 +149,7 @@ export class StreamStats {
           safeEpoch: safe === 0 ? null : safe,
           lagMs: age.count === 0 ? null : { p50: ms(age, 50), p99: ms(age, 99) },
           feedLagMs: age.count === 0 ? null : ms(changefeedLag, 50),
-          heldBy: heldBy.length === 0 ? null : putChain(heldBy, words),
+          heldBy: heldBy.length === 0 ? null : formatCauseChain(heldBy, words),
         };
       });
       return {

@@ -2,28 +2,28 @@ import { must } from '../../base/assert.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
-import { put, putChain } from '../../model/words/statement.ts';
+import { formatStatement, formatCauseChain } from '../../model/words/statement.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { streamingStory } from '../../scenario/library/streaming-parts.ts';
 import type { Engine } from '../api.ts';
-import { engineOf, told } from '../testing.ts';
+import { engineOf, refusalText } from '../testing.ts';
 
 /** A run with streaming clusters, driven as a user would drive it. A violation or a refusal throws. Tests only. */
-export class Played {
+export class PlayedStreams {
   readonly engine: Engine;
 
   constructor(scenario: ScenarioDoc) {
     this.engine = engineOf(scenario, false);
   }
 
-  static of(...streams: readonly StreamingSpec[]): Played {
-    return new Played(streamingStory(streams, { id: 'test', title: '', shows: '' }));
+  static of(...streams: readonly StreamingSpec[]): PlayedStreams {
+    return new PlayedStreams(streamingStory(streams, { id: 'test', title: '', shows: '' }));
   }
 
   to(seconds: number): this {
     this.engine.advance(seconds * US_PER_S);
-    for (const { says } of this.engine.violations) throw new Error(put(says, english));
+    for (const { says } of this.engine.violations) throw new Error(formatStatement(says, english));
     return this;
   }
 
@@ -35,7 +35,7 @@ export class Played {
     const action = parseAction(text);
     if (!action.ok) throw new Error(action.error);
     const done = this.engine.act(action.value);
-    if (!done.ok) throw new Error(told(done.error));
+    if (!done.ok) throw new Error(refusalText(done.error));
     return this;
   }
 
@@ -48,7 +48,7 @@ export class Played {
     const { answer, running } = must(this.engine.frame().streams[0], 'cluster');
     return answer === null || running !== ''
       ? 'waits'
-      : [put(answer.says, english), ...answer.rows].join(' | ');
+      : [formatStatement(answer.says, english), ...answer.rows].join(' | ');
   }
 
   get reports() {
@@ -60,7 +60,7 @@ export class Played {
       this.engine.frame().streams[cluster]?.views.find((view) => view.name === name),
       name,
     );
-    return { ...row, ageS: (row.ageUs ?? Infinity) / US_PER_S, why: putChain(row.heldBy, english) };
+    return { ...row, ageS: (row.ageUs ?? Infinity) / US_PER_S, why: formatCauseChain(row.heldBy, english) };
   }
 
   /** The views of any cluster that are not running, or are older than a healthy view can be. */

@@ -1,9 +1,9 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { tellOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/tell-outcome.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createEngine } from '../engine.ts';
 
@@ -14,7 +14,7 @@ const LOOK_EVERY_US = 100_000;
 const BROKEN = 'assertion';
 
 /** The result of a run that exhibits what happens without a rule. */
-export interface Shown {
+export interface ExhibitResult {
   /** The ids of the violated checks, each once, in order of time. */
   readonly violated: readonly string[];
   /** The run's outcome in English if it is `degraded`; otherwise null. */
@@ -22,7 +22,7 @@ export interface Shown {
 }
 
 /** Plays a scenario until soon after one of the checks `wanted` is violated, or else to its end. Fails if the cluster cannot be built. */
-export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<Shown> {
+export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<ExhibitResult> {
   const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
@@ -43,6 +43,8 @@ export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []
   }
   const { outcome } = engine.report();
   const sentences =
-    outcome.result === 'degraded' ? tellOutcome(outcome).map((each) => put(each, english)) : null;
+    outcome.result === 'degraded'
+      ? describeOutcome(outcome).map((each) => formatStatement(each, english))
+      : null;
   return ok({ violated: [...found], trouble: sentences?.join(' ') ?? null });
 }

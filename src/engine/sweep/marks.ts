@@ -1,12 +1,12 @@
-import type { Reached, SometimesId } from '../../model/sometimes.ts';
+import type { CoverageHit, CoveragePointId } from '../../model/sometimes.ts';
 import type { Engine } from '../api.ts';
 
 /** Returns a map of where the run first reaches each coverage point, which fills as the run plays. `onEach` is also called for later hits. */
 export function firstMarksOf(
   engine: Engine,
-  onEach?: (reached: Reached) => void,
-): ReadonlyMap<SometimesId, Reached> {
-  const marks = new Map<SometimesId, Reached>();
+  onEach?: (reached: CoverageHit) => void,
+): ReadonlyMap<CoveragePointId, CoverageHit> {
+  const marks = new Map<CoveragePointId, CoverageHit>();
   engine.onSometimes = (mark, process, region, at) => {
     const reached = { mark, process, region, at };
     if (!marks.has(mark)) marks.set(mark, reached);

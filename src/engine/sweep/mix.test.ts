@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { Played, variantOf } from '../recovery/testing.ts';
+import { PlayedRun, variantOf } from '../recovery/testing.ts';
 import { engineOf, storyOf } from '../testing.ts';
-import { lightened, Mix } from './mix.ts';
+import { lightWorkloadOf, RandomActionMix } from './mix.ts';
 import { runTrial } from './trial.ts';
 
 /** One story for each subsystem. docs/internals/development.md has the command for many seeds. */
@@ -23,7 +23,7 @@ test.each(STORIES)('%s: any actions in any order break no promise', (story) => {
 
 test('a mix can draw every kind of action, repeats actions, and gives several at one instant', () => {
   const scenario = storyOf('ckpt-whole-way', { commands: [] });
-  const [engine, mix] = [engineOf(scenario, false), new Mix(scenario)];
+  const [engine, mix] = [engineOf(scenario, false), new RandomActionMix(scenario)];
   engine.act({ do: 'fault', id: 'f', fault: 'slow-disk', with: { process: 'store-1' } });
   engine.advance(US_PER_S / 2);
   while (engine.frame().flights.length === 0) engine.step('event');
@@ -77,7 +77,7 @@ test.each(Object.entries(FOUND))('%s', (_, [story, script, seconds, set]) => {
     script.map((line) => `at=${line}`),
     set,
   );
-  const engine = engineOf({ ...scenario, workload: scenario.workload.map(lightened) }, false);
+  const engine = engineOf({ ...scenario, workload: scenario.workload.map(lightWorkloadOf) }, false);
   engine.advance(seconds * US_PER_S);
   expect([engine.violations, engine.refusals]).toEqual([[], []]);
 });
@@ -97,7 +97,7 @@ test('nobody can resolve a lock while the Region of its primary has no majority'
   const busy = ['endAtUs=2s', 'thinkUs=3ms', 'accounts=10', 'startAtUs=0.8s'].map(
     (each) => `workload[0].${each}`,
   );
-  const run = new Played(variantOf('sql-sink', script, busy), 8);
+  const run = new PlayedRun(variantOf('sql-sink', script, busy), 8);
   expect(run.all('puller.locks-scanned').at(-1)?.locks).toBeGreaterThan(0);
   expect(run.violated).toEqual([]);
 });

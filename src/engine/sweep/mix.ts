@@ -3,7 +3,7 @@ import { FAULTS } from '../../faults/index.ts';
 import { CHANGEFEED_ACTIONS } from '../../model/actions/changefeeds.ts';
 import type { Param } from '../../model/actions/declaration.ts';
 import { DISASTER_ACTIONS } from '../../model/actions/disasters.ts';
-import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
+import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import { PD_ACTIONS } from '../../model/actions/pd.ts';
 import { PROCESS_ACTIONS } from '../../model/actions/processes.ts';
 import { REGION_ACTIONS } from '../../model/actions/regions.ts';
@@ -18,11 +18,11 @@ import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { Engine } from '../api.ts';
-import { completeAim } from './nemesis/aim.ts';
+import { completeTarget } from './nemesis/aim.ts';
 import { electionUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
-import { putRight } from './nemesis/healing.ts';
-import type { Troublemaker } from './nemesis/index.ts';
+import { healAll } from './nemesis/healing.ts';
+import type { FaultInjector } from './nemesis/index.ts';
 import { streamTrouble } from './nemesis/streams.ts';
 
 /** The durations of a mix are in election timeouts, so that they fit the timers of any story. */
@@ -66,7 +66,7 @@ const SINKS = [
 ];
 
 /** Reduces a workload to a trickle of writes, which is enough because a mix tests actions. */
-export function lightened(spec: WorkloadSpec): WorkloadSpec {
+export function lightWorkloadOf(spec: WorkloadSpec): WorkloadSpec {
   return spec.kind === 'bank' || spec.kind === 'mixed'
     ? { ...spec, threads: Math.min(spec.threads, 2), thinkUs: Math.max(spec.thinkUs, 120 * US_PER_MS) }
     : spec;
@@ -76,7 +76,7 @@ export function lightened(spec: WorkloadSpec): WorkloadSpec {
  * Plays a careless operator: any action with any parameters, in any order, repeated, or several at one instant. Unlike the nemesis, it does
  * not spare the cluster. Each action must be refused, be harmless, or cause damage that the report attributes to it.
  */
-export class Mix implements Troublemaker {
+export class RandomActionMix implements FaultInjector {
   readonly untilUs: SimTime;
   /** The reader ids to draw from: those of the document, and one that does not exist. */
   private readonly readers: readonly string[];
@@ -121,18 +121,18 @@ export class Mix implements Troublemaker {
   }
 
   heal(engine: Engine): void {
-    putRight(engine);
+    healAll(engine);
   }
 
   /** Draws an action of this kind; null if the drawn values make no valid action. */
   draw(kind: ActionKind, frame: Frame): Action | null {
     const { rng, electionUs } = this;
     if (kind === 'fault') {
-      const aim = completeAim({}, frame, rng);
+      const aim = completeTarget({}, frame, rng);
       return drawFault(this.one(FAULTS), `m${rng.below(4)}`, { frame, aim, electionUs, rng });
     }
     if (kind === 'sql') return streamTrouble(frame, rng).find((action) => action.do === 'sql') ?? null;
-    const words = Object.entries<Param>(DECLARATIONS[kind].params)
+    const words = Object.entries<Param>(ACTION_DECLARATIONS[kind].params)
       .filter(([, { optional }]) => !optional || rng.below(3) === 0)
       .map(
         ([name, param]) => `${name}=${JSON.stringify(this.one(this.values(kind, name, param, frame)) ?? '')}`,

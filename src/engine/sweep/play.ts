@@ -5,7 +5,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
 import type { Engine } from '../api.ts';
 import { electionUsOf } from './nemesis/chance.ts';
-import type { Nemesis, Troublemaker } from './nemesis/index.ts';
+import type { Nemesis, FaultInjector } from './nemesis/index.ts';
 
 /** The phases of a trial: faults, healing, and the demand to recover. */
 
@@ -20,7 +20,7 @@ const IDLE_TROUBLE_US = 20 * US_PER_S;
 const IDLE_ELECTIONS = 5;
 
 /** Plays a mix of random actions. It may have destroyed a majority, so the run gets time to become idle, but no recovery is demanded. */
-export function playMix(engine: Engine, mix: Troublemaker): void {
+export function playMix(engine: Engine, mix: FaultInjector): void {
   engine.expectCommands(true);
   trouble(engine, mix);
   engine.expectCommands(false);
@@ -48,7 +48,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
  * Plays a run until it is idle. Returns false if it is not by `untilUs`; it then continues with `expectRecovery`, which distinguishes a
  * hang from a run that is merely too short.
  */
-export function playToRest(engine: Engine, untilUs: SimTime): boolean {
+export function playUntilIdle(engine: Engine, untilUs: SimTime): boolean {
   const { workload, commands } = engine.doc;
   // Play the whole script first: a run is idle between a disaster and its scripted recovery.
   if (workload.length === 0 || commands.some((command) => command.do === 'disaster'))
@@ -77,7 +77,7 @@ function endOfScript({ commands }: ScenarioDoc): SimTime {
 }
 
 /** Heals the run and advances it until `isDone`. This also repairs what the story's own script breaks or pauses. */
-function wait(engine: Engine, healer: Troublemaker | null, isDone: () => boolean): void {
+function wait(engine: Engine, healer: FaultInjector | null, isDone: () => boolean): void {
   while (!engine.ended) {
     // Heal repeatedly, because an order that had to wait may still pause a changefeed or create a slow view.
     healer?.heal(engine);
@@ -86,7 +86,7 @@ function wait(engine: Engine, healer: Troublemaker | null, isDone: () => boolean
   }
 }
 
-function trouble(engine: Engine, nemesis: Troublemaker): void {
+function trouble(engine: Engine, nemesis: FaultInjector): void {
   let endUs = nemesis.untilUs;
   for (;;) {
     const goal = () => Math.min(nemesis.nextAt, endUs);

@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { RunPrint } from '../../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../../scenario/link/run-print.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 
@@ -13,7 +13,7 @@ export function withRecoveryChecks(checks: readonly string[] | undefined): reado
 }
 
 /** The indexes of the commands that were refused. */
-export function refusedIn({ refusals }: Engine): readonly number[] {
+export function refusedIndexesIn({ refusals }: Engine): readonly number[] {
   return refusals.map(({ id }) => Number(id.slice(1)) - 1);
 }
 
@@ -21,12 +21,12 @@ export function refusedIn({ refusals }: Engine): readonly number[] {
  * Returns the document of a failed run, with its fingerprint digits for a link. A command that faults made impossible changes nothing, and
  * `open` would treat it as bad input, so it is left out. `scenario` has the commands that `played` had up to `at`.
  */
-export function replayable(
+export function replayableFailure(
   scenario: ScenarioDoc,
   played: Engine,
   at: SimTime,
-): { readonly scenario: ScenarioDoc; readonly print: RunPrint; readonly events: number } {
-  const refused = refusedIn(played);
+): { readonly scenario: ScenarioDoc; readonly print: LinkFingerprint; readonly events: number } {
+  const refused = refusedIndexesIn(played);
   if (refused.length === 0) return { scenario, print: played.print(at), events: 0 };
   const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
   // A refusal leaves a trace record, so the fingerprint must be computed again without it.

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
@@ -72,7 +72,7 @@ describe('a trial under the nemesis', () => {
     expect(built.value.refusals).toEqual([]);
     const [first] = built.value.violations;
     expect(first).toMatchObject({ check: failure.id, at: failure.at });
-    expect(put(must(first, 'a violation').says, english)).toBe(failure.words);
+    expect(formatStatement(must(first, 'a violation').says, english)).toBe(failure.words);
 
     const small = shrink(scenario, failure);
     expect(small.failure.id).toBe(failure.id);

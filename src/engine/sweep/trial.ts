@@ -6,12 +6,12 @@ import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { formatTimed } from '../../scenario/actions/index.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
-import type { RunPrint } from '../../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../../scenario/link/run-print.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
@@ -19,13 +19,13 @@ import { agentTally } from './agents.ts';
 import { reportedCaveats } from '../analysis/warnings.ts';
 import { NOT_AT_REST } from '../outcome/not-judged.ts';
 import { firstMarksOf } from './marks.ts';
-import { lightened, Mix } from './mix.ts';
+import { lightWorkloadOf, RandomActionMix } from './mix.ts';
 import { Nemesis } from './nemesis/index.ts';
-import { playMix, playNemesis, playToRest } from './play.ts';
-import { replayable, withRecoveryChecks } from './replayable.ts';
+import { playMix, playNemesis, playUntilIdle } from './play.ts';
+import { replayableFailure, withRecoveryChecks } from './replayable.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { Branch, Reached, SometimesId } from '../../model/sometimes.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../model/sometimes.ts';
 
 /** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
 export interface Failure {
@@ -46,7 +46,7 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
    */
   readonly scenario: ScenarioDoc | null;
   /** The fingerprint digits for the link to the failure. */
-  readonly print: RunPrint;
+  readonly print: LinkFingerprint;
   readonly events: number;
   readonly commands: number;
   /** What the nemesis drew for this seed: its kinds of trouble first, then what it aimed at, the load and the settings. */
@@ -58,7 +58,7 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   /** How often each rare event occurred that a healthy run never has, and how often a recovery finished. */
   readonly paths: Tally;
   /** The coverage points that the trial reached, and where it first did. */
-  readonly marks: readonly Reached[];
+  readonly marks: readonly CoverageHit[];
   /** True if the run became idle and recovered, or failed. False if it ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
   /** The refused commands, as text. */
@@ -72,9 +72,9 @@ export interface TrialOptions {
   /** The nemesis leaves the document's settings and load alone, except that the load ends when the faults do. */
   readonly asGiven?: boolean;
   /** The nemesis leaves the script alone up to this point, and strikes there first. */
-  readonly branch?: Branch | undefined;
+  readonly branch?: TrialBranchPoint | undefined;
   /** Coverage points that few trials reach, at which the nemesis strikes in addition to those it draws. */
-  readonly rare?: readonly SometimesId[] | undefined;
+  readonly rare?: readonly CoveragePointId[] | undefined;
   /** Replace the script with random actions of any kind. They may leave a cluster that never becomes idle. */
   readonly mix?: boolean;
   /** The ids of the checks to run; all by default. */
@@ -91,7 +91,7 @@ export interface TrialOptions {
 export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
   const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch, options.rare) : null;
   const scenario = nemesis?.scenario ?? given;
-  const mix = options.mix === true ? new Mix(scenario) : null;
+  const mix = options.mix === true ? new RandomActionMix(scenario) : null;
   const judged = scenarioToJudge(scenario, mix, nemesis);
   const built = createEngine(judged, { history: false, checks: withRecoveryChecks(options.checks) });
   if (!built.ok) return built;
@@ -107,18 +107,20 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
   const failure = catchingAssertions(engine, () => {
     if (mix !== null) playMix(engine, mix);
     else if (nemesis !== null) isCutShort = !playNemesis(engine, nemesis);
-    else if (scenario.stopWhenDrained) isCutShort = !playToRest(engine, scenario.untilUs);
+    else if (scenario.stopWhenDrained) isCutShort = !playUntilIdle(engine, scenario.untilUs);
     else engine.advance(judged.untilUs);
     const [violation] = engine.violations;
     return violation === undefined
       ? null
-      : { id: violation.check, words: put(violation.says, english), at: violation.at };
+      : { id: violation.check, words: formatStatement(violation.says, english), at: violation.at };
   });
   const report = engine.report();
   const { result, notJudged } = resultOf(report, failure, isCutShort && engine.state !== 'full', judged);
   const played = scenarioToReplay(scenario, judged, engine, failure, isCutShort);
   const link =
-    failure === null ? { scenario: played, print: engine.print(0) } : replayable(played, engine, failure.at);
+    failure === null
+      ? { scenario: played, print: engine.print(0) }
+      : replayableFailure(played, engine, failure.at);
   return ok({
     ...{ seed: scenario.seed, failure, result, notJudged, damage: report.damage, print: link.print },
     scenario: failure === null && options.keepScenario !== true ? null : link.scenario,
@@ -160,7 +162,11 @@ const HEALING_FACTOR = 4;
 const AFTER_FAILURE_US = 2 * US_PER_S;
 
 /** Returns the scenario as a trial plays it: it stops at a violation, and its load ends when the faults do. */
-function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
+function scenarioToJudge(
+  scenario: ScenarioDoc,
+  mix: RandomActionMix | null,
+  nemesis: Nemesis | null,
+): ScenarioDoc {
   // Drop commands beyond the original end: healing may make the run longer, but not its script.
   const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
   // A continued load would never let the run become idle after the nemesis.
@@ -174,7 +180,7 @@ function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesi
     commands,
   };
   if (mix !== null) {
-    const workload = scenario.workload.map((spec) => endingBy(lightened(spec), mix.untilUs));
+    const workload = scenario.workload.map((spec) => endingBy(lightWorkloadOf(spec), mix.untilUs));
     return { ...judged, untilUs: mix.healedByUs, commands: [], workload };
   }
   const longer = (fromUs: SimTime) =>

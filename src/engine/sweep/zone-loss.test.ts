@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { loseZone } from './zone-loss.ts';
 
 test.each([0, 1, 2])('any zone may die: seed %i @full', (seed) => {
   for (const [config, withinMs] of [
     [DEFAULT_CONFIG, 30_000],
-    [WATCHABLE_CONFIG, 5_000],
+    [FAST_TIMERS_CONFIG, 5_000],
   ] as const) {
     const { ok, writesMs, lagMs } = loseZone(seed, config);
     expect(ok).toBe(true);

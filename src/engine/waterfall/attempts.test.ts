@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
 import type { Failure } from '../../model/words/clients.ts';
-import { finding } from '../causes/finding.ts';
+import { obstacleFrom } from '../causes/finding.ts';
 import { Attempts } from './attempts.ts';
 import type { Activity } from './attempts.ts';
 
@@ -84,7 +84,7 @@ test('a write that is given up before any attempt has one failed attempt', () =>
 
 test('the obstacle of a row, or of the write, is the one that lasted longest in all', () => {
   const { attempts, spend } = write();
-  const [a, b] = [finding(['cause.down', 'a'], []), finding(['cause.down', 'b'], [])];
+  const [a, b] = [obstacleFrom(['cause.down', 'a'], []), obstacleFrom(['cause.down', 'b'], [])];
   spend('read', ['request'], { found: b, stores: ['store-2'] });
   spend('read', ['request', 'request'], { found: a, stores: ['store-1', 'store-2'] });
   spend('read', ['request']);

@@ -1,15 +1,15 @@
 import { haveSameRoot } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';
-import type { LagRow, Stretch } from '../../model/waterfall.ts';
+import type { LagRow, TimeInterval } from '../../model/waterfall.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import type { Hold, Track } from '../journal/cause-log.ts';
+import type { CausePeriod, CauseTrack } from '../journal/cause-log.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 
-type Piece = Omit<Hold, 'blocksSince' | 'blocksUntil'>;
+type Piece = Omit<CausePeriod, 'blocksSince' | 'blocksUntil'>;
 
 /** The causes that occur all the time in a healthy cluster. */
-export const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
+export const ORDINARY_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([
   'cause.catching-up',
   'cause.next-round',
   'cause.redo',
@@ -21,21 +21,21 @@ const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as 
 /** The order in which periods are attributed to the normal lag, lowest first. */
 function rank({ says }: Piece): number {
   if (says === UNEXPLAINED.says) return 0;
-  return ORDINARY.has(says[0]) ? 1 : 2;
+  return ORDINARY_CAUSES.has(says[0]) ? 1 : 2;
 }
 
 /**
  * Divides a lag, which is the wait of the oldest change that has not arrived, into the normal lag and the obstacles. The normal lag takes
  * first the time without any obstacle, and then the earliest time.
  */
-export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
+export function lagRows(track: CauseTrack, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);
   const idleUs = durationOf(pieces.filter((piece) => rank(piece) === 0));
   const usualUs = track.usualUs(to);
   // Peaks vary, and a sample comes late. Neither small excess should get a row of its own.
   const isAboutUsual = idleUs < usualUs + 2 * SAMPLE_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
   let leftUs = isAboutUsual ? idleUs : usualUs;
-  const usual: Stretch[] = [];
+  const usual: TimeInterval[] = [];
   const rest = pieces
     .toSorted((a, b) => rank(a) - rank(b))
     .flatMap((piece) => {
@@ -57,7 +57,7 @@ export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
 }
 
 /** Covers a time range with periods of causes, without gaps. A cause lasts until the next one begins, if no sample lies between them. */
-function piecesOf(track: Track, from: SimTime, to: SimTime): Piece[] {
+function piecesOf(track: CauseTrack, from: SimTime, to: SimTime): Piece[] {
   const pieces: Piece[] = [];
   const reach = (end: SimTime) => {
     const last = pieces.at(-1);
@@ -73,8 +73,8 @@ function piecesOf(track: Track, from: SimTime, to: SimTime): Piece[] {
   return pieces;
 }
 
-function joined(stretches: readonly Stretch[]): Stretch[] {
-  const bars: Stretch[] = [];
+function joined(stretches: readonly TimeInterval[]): TimeInterval[] {
+  const bars: TimeInterval[] = [];
   for (const { from, to } of stretches.toSorted(byStart)) {
     const last = bars.at(-1);
     if (last?.to === from) bars[bars.length - 1] = { ...last, to };
@@ -83,6 +83,6 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
   return bars;
 }
 
-function byStart(a: Stretch, b: Stretch): number {
+function byStart(a: TimeInterval, b: TimeInterval): number {
   return a.from - b.from;
 }

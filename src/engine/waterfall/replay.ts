@@ -5,17 +5,17 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { Waterfall, WriteId } from '../../model/waterfall.ts';
-import { ofAwaited } from '../causes/awaited.ts';
-import type { Found } from '../causes/finding.ts';
-import { ofProcess } from '../causes/obstacles.ts';
-import { Present } from '../causes/present.ts';
+import { awaitedObstacle } from '../causes/awaited.ts';
+import type { MaybeObstacle } from '../causes/finding.ts';
+import { processObstacle } from '../causes/obstacles.ts';
+import { RunMoment } from '../causes/present.ts';
 import type { EngineCore } from '../core.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { Attempts } from './attempts.ts';
 import type { Activity } from './attempts.ts';
-import { Waits } from './waits.ts';
+import { WaitClassifier } from './waits.ts';
 
 /** Finding an obstacle reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
 const SAMPLE_SHARE = 0.01;
@@ -26,7 +26,7 @@ type Progress = { -readonly [K in keyof Omit<Waterfall, 'rows' | 'obstacle'>]: W
 /** Replays one write on a copy of the run, and records what it waits for between any two queue items. */
 export class WriteReplay {
   private readonly run: Run;
-  private readonly waits: Waits;
+  private readonly waits: WaitClassifier;
   private readonly attempts = new Attempts();
   private write: Progress | null = null;
   private thread: ReturnType<typeof threadOf> | null = null;
@@ -37,7 +37,7 @@ export class WriteReplay {
     core: EngineCore,
     private readonly id: WriteId,
   ) {
-    this.waits = new Waits(id.request);
+    this.waits = new WaitClassifier(id.request);
     this.run = core.copyAt(id.at - 1);
     this.run.onWrite = (event) => this.noteWrite(event);
     this.run.listener = (record) => this.note(record);
@@ -127,9 +127,9 @@ export class WriteReplay {
     };
   }
 
-  private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): Found {
-    const present = new Present(this.run);
-    const found = ofProcess(client, present) ?? ofAwaited(client, awaited, present);
+  private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): MaybeObstacle {
+    const present = new RunMoment(this.run);
+    const found = processObstacle(client, present) ?? awaitedObstacle(client, awaited, present);
     // Backoffs and applying are not obstacles here: the bars show them, and they happen in a healthy cluster too.
     return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
   }

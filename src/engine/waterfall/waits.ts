@@ -2,7 +2,7 @@ import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { WAITS } from '../../model/waterfall.ts';
+import { WAIT_KINDS } from '../../model/waterfall.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
 import { commitsEntry } from '../experiment/write-steps.ts';
 import type { ProposedEntry } from '../experiment/write-steps.ts';
@@ -16,7 +16,7 @@ interface Progress {
 }
 
 /** Determines what a request waits for, from what its client has sent and from how far the trace shows the stores to have got. */
-export class Waits {
+export class WaitClassifier {
   private readonly progress = new Map<RegionId, Progress>();
 
   constructor(private readonly request: number) {}
@@ -37,7 +37,7 @@ export class Waits {
     const kinds = new Set(awaited.map((each) => this.kindOfOne(each)));
     // A call that waits for its route from PD has no store either, but is not backing off.
     if (kinds.has('pd')) kinds.delete('backoff');
-    return WAITS.find((kind) => kinds.has(kind)) ?? 'backoff';
+    return WAIT_KINDS.find((kind) => kinds.has(kind)) ?? 'backoff';
   }
 
   private kindOfOne(awaited: AwaitedReply): WaitKind | null {

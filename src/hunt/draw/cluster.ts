@@ -4,7 +4,7 @@ import type { ClusterSpec, StoreSpec } from '../../scenario/document/document.ts
 import { FOUR_ZONES } from '../../scenario/library/story.ts';
 import { pick } from '../chance.ts';
 import { maybe } from './maybe.ts';
-import type { Plot } from './plots.ts';
+import type { ScenarioPlot } from './plots.ts';
 
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
 
@@ -17,7 +17,7 @@ const BOUNDARIES = {
 } as const;
 
 /** Draws a random cluster's stores, Regions, PD and clients. */
-export function drawCluster({ data }: Plot, rng: Rng): Partial<ClusterSpec> {
+export function drawCluster({ data }: ScenarioPlot, rng: Rng): Partial<ClusterSpec> {
   const count = pick([3, 3, 4, 4, 5, 6], rng);
   const replicas = count >= 5 && rng.chance(1, 2) ? 5 : pick([3, 3, 3, 3, 3, 3, 3, 1], rng);
   const hasHosts = rng.chance(1, 6);

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { RECOVERY_WAYS } from '../../model/recovery.ts';
+import { RECOVERY_METHODS } from '../../model/recovery.ts';
 import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
-import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { jsonSchemaText } from '../../scenario/document/json-schema.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { drawScenario } from './index.ts';
 import { PLOTS } from './plots.ts';
-import { FIXED, KNOWN_HOLES, NEVER_DRAWN } from './settings.ts';
+import { NEVER_SCALED, KNOWN_UNSAFE_SETTINGS, NEVER_DRAWN } from './settings.ts';
 
 const DRAWN = PLOTS.flatMap((plot) =>
   Array.from({ length: 80 }, (_, i) => drawScenario(plot, Rng.fromSeed(i).fork(plot.name))),
@@ -81,7 +81,7 @@ test('everything that a document can have is drawn, or left out for a reason', (
 });
 
 test('every setting gets another value than its usual one', () => {
-  const usual = present(WATCHABLE_CONFIG, '');
+  const usual = present(FAST_TIMERS_CONFIG, '');
   const others = new Set(
     DRAWN.flatMap(({ config }) => present(config, '').filter((each) => !usual.includes(each))).map((each) =>
       each.slice(1, each.indexOf('=')),
@@ -89,7 +89,9 @@ test('every setting gets another value than its usual one', () => {
   );
   const holes = Object.keys(NEVER_DRAWN).map((each) => each.slice(0, each.indexOf('=')));
   const settings = usual.filter((each) => each.includes('=')).map((each) => each.slice(1, each.indexOf('=')));
-  expect(settings.filter((each) => !others.has(each) && ![...FIXED, ...holes].includes(each))).toEqual([]);
+  expect(settings.filter((each) => !others.has(each) && ![...NEVER_SCALED, ...holes].includes(each))).toEqual(
+    [],
+  );
 });
 
 test('every sink, protocol, way of recovery and limit is drawn', () => {
@@ -104,10 +106,10 @@ test('every sink, protocol, way of recovery and limit is drawn', () => {
   const steps = DRAWN.flatMap(({ commands }) =>
     commands.map((each) => (each.do === 'recover' ? each.way : each.do)),
   );
-  expect(steps).toEqual(expect.arrayContaining([...RECOVERY_WAYS, 'switchover', 'restore']));
+  expect(steps).toEqual(expect.arrayContaining([...RECOVERY_METHODS, 'switchover', 'restore']));
   expect(new Set(DRAWN.flatMap(({ limits }) => Object.keys(limits ?? {})))).toEqual(new Set(LIMIT_IDS));
 });
 
 test('each known hole has its story', () => {
-  for (const story of Object.values(KNOWN_HOLES)) expect(libraryDoc(story), story).not.toBeNull();
+  for (const story of Object.values(KNOWN_UNSAFE_SETTINGS)) expect(libraryDoc(story), story).not.toBeNull();
 });

@@ -4,17 +4,17 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { drawCluster } from './cluster.ts';
 import { drawWorkloads } from './load.ts';
-import type { Plot } from './plots.ts';
-import { withRarities } from './rarities.ts';
+import type { ScenarioPlot } from './plots.ts';
+import { withRareFeatures } from './rarities.ts';
 import { drawChurn, drawEnding } from './script.ts';
-import { drawLimits, withDrawnConfig, withHistoryKept, withRoomForBursts } from './settings.ts';
+import { drawLimits, withDrawnConfig, withGcSafeForLateFeeds, withDefaultTsBatches } from './settings.ts';
 import { drawTargets } from './targets.ts';
 
 /** The length of a random scenario. The nemesis acts only in the first half, and its longest fault lasts twenty seconds. */
 const UNTIL_US = 42 * US_PER_S;
 
 /** Draws a random scenario for the nemesis from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
-export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
+export function drawScenario(plot: ScenarioPlot, rng: Rng): ScenarioDoc {
   const limits = drawLimits(rng.fork('limits'));
   // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired does harm, as in the real
   // system (tiflow#9440).
@@ -32,5 +32,5 @@ export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
     untilUs: UNTIL_US,
   });
   const drawn = withDrawnConfig(scenario, rng);
-  return withRoomForBursts(withHistoryKept(withRarities(drawn, plot, rng.fork('rarities'))));
+  return withDefaultTsBatches(withGcSafeForLateFeeds(withRareFeatures(drawn, plot, rng.fork('rarities'))));
 }

@@ -15,17 +15,17 @@ import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
-import type { Plot } from './plots.ts';
+import type { ScenarioPlot } from './plots.ts';
 
 /**
  * Draws the workloads of a plot. They have no end time: the nemesis ends them when its faults end, and varies the pace of `mixed` and
  * `bank`.
  */
-export function drawWorkloads(plot: Plot, rng: Rng): readonly WorkloadSpec[] {
+export function drawWorkloads(plot: ScenarioPlot, rng: Rng): readonly WorkloadSpec[] {
   return [...writers(plot, rng), ...readers(plot, rng.fork('readers'))];
 }
 
-function writers({ data, target }: Plot, rng: Rng): WorkloadSpec[] {
+function writers({ data, target }: ScenarioPlot, rng: Rng): WorkloadSpec[] {
   return data.flatMap((kind): WorkloadSpec[] => {
     if (kind === 'raw') return rawKeys(rng);
     if (kind === 'lists') return [lists(rng)];
@@ -42,7 +42,7 @@ function writers({ data, target }: Plot, rng: Rng): WorkloadSpec[] {
  * Draws the read workloads of a plot. A plot with a switchover gets none: a switchover is refused if there are readers, since they would
  * stay behind.
  */
-function readers({ data, target, ending }: Plot, rng: Rng): ReadsWorkload[] {
+function readers({ data, target, ending }: ScenarioPlot, rng: Rng): ReadsWorkload[] {
   if (!data.includes('bank') || target === 'views' || ending === 'switchover' || rng.chance(2, 3)) return [];
   return ['one', 'other'].slice(0, rng.between(1, 2)).map((id) => {
     const stalenessUs = pick([0, 0, 300, 1_500], rng) * US_PER_MS;

@@ -4,7 +4,7 @@ import type { GroupId } from '../../scenario/library/catalogue.ts';
  * The outline of a random scenario: what is written, where it is replicated to, and how the run ends. These depend on each other, so they
  * are chosen together.
  */
-export interface Plot {
+export interface ScenarioPlot {
   readonly name: string;
   /**
    * The kinds of data that are written. `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema
@@ -27,7 +27,7 @@ export interface Plot {
 }
 
 /** All outlines of random scenarios. Trials use them in turn, so that even a short hunt covers them all. */
-export const PLOTS: readonly [Plot, ...Plot[]] = [
+export const PLOTS: readonly [ScenarioPlot, ...ScenarioPlot[]] = [
   { name: 'raw-to-cluster', data: ['raw'], target: 'cluster', topics: ['timestamps', 'capture', 'zones'] },
   { name: 'bank-to-cluster', data: ['bank'], target: 'cluster', topics: ['txn', 'capture', 'zones'] },
   { name: 'raw', data: ['raw'], target: 'none', topics: ['timestamps', 'zones'] },
@@ -69,7 +69,7 @@ export const PLOTS: readonly [Plot, ...Plot[]] = [
 ];
 
 /** Returns the plots in which rules of these topics can matter; all plots if none matches. */
-export function plotsFor(topics: readonly GroupId[]): readonly Plot[] {
+export function plotsFor(topics: readonly GroupId[]): readonly ScenarioPlot[] {
   const fitting = PLOTS.filter((plot) => plot.topics.some((topic) => topics.includes(topic)));
   return fitting.length === 0 ? PLOTS : fitting;
 }

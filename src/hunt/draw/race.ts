@@ -4,7 +4,7 @@ import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
 import { pick } from '../chance.ts';
-import { race } from '../incidents/race.ts';
+import { drawRaceCommands } from '../incidents/race.ts';
 import { ZONES } from './cluster.ts';
 import { drawLimits, withDrawnConfig } from './settings.ts';
 
@@ -40,7 +40,10 @@ export function drawRace(rng: Rng): ScenarioDoc {
     ...(limits !== null && { limits }),
     untilUs: UNTIL_US,
   });
-  const commands = race(calm, rng.fork('race')).map((command) => ({ ...command, at: FROM_US + command.at }));
+  const commands = drawRaceCommands(calm, rng.fork('race')).map((command) => ({
+    ...command,
+    at: FROM_US + command.at,
+  }));
   const endAtUs = commands.at(-1)?.at ?? FROM_US;
   const { config, ...drawn } = withDrawnConfig(calm, rng);
   return {

@@ -5,9 +5,9 @@ import type { ChangefeedSpec, ClusterSpec, ScenarioDoc } from '../../scenario/do
 import { validate } from '../../scenario/document/validate.ts';
 import { pick } from '../chance.ts';
 import { drawRules } from './placement.ts';
-import type { Plot } from './plots.ts';
+import type { ScenarioPlot } from './plots.ts';
 
-type Rarity = (cluster: ClusterSpec, plot: Plot, rng: Rng) => Partial<ClusterSpec>;
+type Rarity = (cluster: ClusterSpec, plot: ScenarioPlot, rng: Rng) => Partial<ClusterSpec>;
 
 /**
  * Returns a rare variation that alters the changefeeds. It skips plots with a recovery, views or two-way replication, which need their
@@ -38,7 +38,7 @@ const RARITIES: readonly Rarity[] = [
 const ONE_IN = 10;
 
 /** Randomly adds rare features that fit only some clusters. Each is kept only if the scenario stays valid. */
-export function withRarities(scenario: ScenarioDoc, plot: Plot, rng: Rng): ScenarioDoc {
+export function withRareFeatures(scenario: ScenarioDoc, plot: ScenarioPlot, rng: Rng): ScenarioDoc {
   return RARITIES.reduce((before, rarity) => {
     if (!rng.chance(1, ONE_IN)) return before;
     const after = { ...before, cluster: { ...before.cluster, ...rarity(before.cluster, plot, rng) } };

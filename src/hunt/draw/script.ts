@@ -3,7 +3,7 @@ import { UNDO_MODES } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ChurnSpec, ScenarioCommand } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
-import type { Plot } from './plots.ts';
+import type { ScenarioPlot } from './plots.ts';
 
 const BACKUP = 's3://backup/a';
 
@@ -11,7 +11,7 @@ const BACKUP = 's3://backup/a';
  * Draws the commands of a plot's ending. The nemesis waits for each command to finish before the next, so only the first one's time matters
  * much.
  */
-export function drawEnding({ ending }: Plot, rng: Rng): readonly ScenarioCommand[] {
+export function drawEnding({ ending }: ScenarioPlot, rng: Rng): readonly ScenarioCommand[] {
   const at = rng.between(2_500, 5_000) * US_PER_MS;
   const then = at + rng.between(1, 800) * US_PER_MS;
   if (ending === undefined) return [];

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { withHistoryKept } from './settings.ts';
+import { withGcSafeForLateFeeds } from './settings.ts';
 import { Rng } from '../../base/rng.ts';
-import { strained } from '../strain.ts';
+import { withStressedSettings } from '../strain.ts';
 
 type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
 
-/** Returns the GC life time that `withHistoryKept` leaves of one second, if a second changefeed is created as `creation` says. */
+/** Returns the GC life time that `withGcSafeForLateFeeds` leaves of one second, if a second changefeed is created as `creation` says. */
 function lifeTimeWith(creation: Partial<Changefeed>): number {
   const story = must(libraryDoc('first-light'), 'the story');
   const first = { ...must(story.cluster.changefeeds[0], 'its changefeed'), atUs: 0 };
-  return withHistoryKept({
+  return withGcSafeForLateFeeds({
     ...story,
     cluster: { ...story.cluster, changefeeds: [first, { ...first, id: 'second', ...creation }] },
     config: { ...story.config, pd: { ...story.config.pd, gcLifeTimeUs: US_PER_S } },
@@ -28,7 +28,7 @@ test('versions may be short-lived where every changefeed exists from the start',
 test.each([{ atUs: 3 * US_PER_S }, { after: 'workload' }] as const)(
   'versions outlive the run where a changefeed is created late: %o',
   (creation) => {
-    expect(lifeTimeWith(creation)).toBe(WATCHABLE_CONFIG.pd.gcLifeTimeUs);
+    expect(lifeTimeWith(creation)).toBe(FAST_TIMERS_CONFIG.pd.gcLifeTimeUs);
   },
 );
 
@@ -39,9 +39,9 @@ test('no strain lets garbage collection pass a changefeed that is created late',
     const scenario = { ...story, cluster: { ...story.cluster, changefeeds } };
     return Array.from(
       { length: 20 },
-      (_, seed) => strained(scenario, Rng.fromSeed(seed)).config.pd.gcLifeTimeUs,
+      (_, seed) => withStressedSettings(scenario, Rng.fromSeed(seed)).config.pd.gcLifeTimeUs,
     );
   };
   expect(Math.min(...lifeTimes(0))).toBeLessThan(3 * US_PER_S);
-  expect(Math.min(...lifeTimes(3 * US_PER_S))).toBe(WATCHABLE_CONFIG.pd.gcLifeTimeUs);
+  expect(Math.min(...lifeTimes(3 * US_PER_S))).toBe(FAST_TIMERS_CONFIG.pd.gcLifeTimeUs);
 });

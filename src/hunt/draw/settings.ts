@@ -4,7 +4,7 @@ import { LIMIT_IDS, type LoweredLimits, SERVER_LIMITS } from '../../model/server
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { validate } from '../../scenario/document/validate.ts';
 import { pick } from '../chance.ts';
@@ -12,7 +12,7 @@ import { pick } from '../chance.ts';
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
 /** The values of settings that give up a guarantee, each with the story that shows how. A hunt with all rules on would only rediscover them. */
-export const KNOWN_HOLES: Readonly<Record<string, string>> = {
+export const KNOWN_UNSAFE_SETTINGS: Readonly<Record<string, string>> = {
   'causalTs.flushOn=leader': 'h2-flush-too-late',
   'causalTs.flushOn=candidate': 'h3-flush-too-early',
   'raft.preVote=false': 'lonely-candidate',
@@ -27,10 +27,10 @@ const UNSOUND: Readonly<Record<string, string>> = {
   'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',
 };
 
-export const NEVER_DRAWN = { ...KNOWN_HOLES, ...UNSOUND };
+export const NEVER_DRAWN = { ...KNOWN_UNSAFE_SETTINGS, ...UNSOUND };
 
 /** The numeric settings that are never randomized: they are safe only in their ratio to each other, or set the pace of the whole trial. */
-export const FIXED: readonly string[] = [
+export const NEVER_SCALED: readonly string[] = [
   'raft.tickUs',
   'raft.electionTicks',
   'raft.leaderLeaseUs',
@@ -91,7 +91,7 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
 
 /** Draws random settings. Each setting is varied according to its kind, so a new setting needs no edit here. */
 function drawConfig(rng: Rng): SystemConfig {
-  const config = { ...WATCHABLE_CONFIG } as Groups<unknown>;
+  const config = { ...FAST_TIMERS_CONFIG } as Groups<unknown>;
   const set = (group: string, values: Readonly<Record<string, unknown>>) => {
     config[group] = { ...config[group], ...values };
   };
@@ -105,7 +105,7 @@ function drawConfig(rng: Rng): SystemConfig {
     if (kind.type === 'one' && own.chance(1, 2)) set(group, { [name]: pick(kind.of.filter(isSound), own) });
     if (kind.type === 'some' && own.chance(1, 2))
       set(group, { [name]: kind.of.filter((each) => (now as string[]).includes(each) || own.chance(1, 2)) });
-    if ('max' in kind && !FIXED.includes(path) && own.chance(1, numbersOneIn)) {
+    if ('max' in kind && !NEVER_SCALED.includes(path) && own.chance(1, numbersOneIn)) {
       const scaled = Math.ceil((Math.max(1, Number(now)) * pick([1, 4], own)) / 2);
       set(group, { [name]: Math.min(kind.max, Math.max(kind.min, scaled)) });
     }
@@ -132,10 +132,10 @@ export function withDrawnConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
  * Restores the default GC life time if a changefeed is created late. Such a changefeed starts from the beginning of the run, and is
  * refused, as in TiCDC, if garbage collection has passed that.
  */
-export function withHistoryKept(scenario: ScenarioDoc): ScenarioDoc {
+export function withGcSafeForLateFeeds(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   if (cluster.changefeeds.every(({ atUs, after }) => atUs === 0 && after === undefined)) return scenario;
-  const { gcLifeTimeUs } = WATCHABLE_CONFIG.pd;
+  const { gcLifeTimeUs } = FAST_TIMERS_CONFIG.pd;
   return { ...scenario, config: { ...config, pd: { ...config.pd, gcLifeTimeUs } } };
 }
 
@@ -143,10 +143,10 @@ export function withHistoryKept(scenario: ScenarioDoc): ScenarioDoc {
  * Restores the default sizes of timestamp batches if there is a downstream cluster. A store fetches as many timestamps as it has used
  * lately, so with a tiny minimum the downstream cluster would refuse the sink's initial burst each time that the changefeed restarts.
  */
-export function withRoomForBursts(scenario: ScenarioDoc): ScenarioDoc {
+export function withDefaultTsBatches(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   if (cluster.recovery === null) return scenario;
-  const { batchMin, batchMax } = WATCHABLE_CONFIG.causalTs;
+  const { batchMin, batchMax } = FAST_TIMERS_CONFIG.causalTs;
   return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, batchMin, batchMax } } };
 }
 

@@ -1,17 +1,17 @@
 import type { Rng } from '../../base/rng.ts';
 import { REDO_DEFAULTS, SYNCPOINT_ALIGNMENTS } from '../../model/recovery.ts';
-import type { Precautions } from '../../model/recovery.ts';
-import { BARRIER_RPCS, SCOPES, type StreamingSpec } from '../../model/streaming/spec.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
+import { BARRIER_RPCS, COMMIT_SCOPES, type StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec } from '../../scenario/document/document.ts';
 import { stream, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { pick } from '../chance.ts';
 import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
-import type { Plot } from './plots.ts';
+import type { ScenarioPlot } from './plots.ts';
 
 /** Draws a cluster's captures and changefeeds, and the targets that they write to. */
-export function drawTargets(plot: Plot, rng: Rng): Partial<ClusterSpec> {
+export function drawTargets(plot: ScenarioPlot, rng: Rng): Partial<ClusterSpec> {
   const { data, target, ending } = plot;
   if (target === 'none') return { captures: [], recovery: null, changefeeds: [] };
   const hasSecond = target === 'cluster' || target === 'both-ways';
@@ -30,7 +30,7 @@ export function drawTargets(plot: Plot, rng: Rng): Partial<ClusterSpec> {
   };
 }
 
-function drawSecondCluster({ data }: Plot, rng: Rng): ClusterSpec['recovery'] {
+function drawSecondCluster({ data }: ScenarioPlot, rng: Rng): ClusterSpec['recovery'] {
   const stores = pick([1, 1, 1, 3], rng);
   return {
     ...{ stores, replicas: stores, az: 'dr' },
@@ -41,7 +41,7 @@ function drawSecondCluster({ data }: Plot, rng: Rng): ClusterSpec['recovery'] {
 }
 
 /** Returns a changefeed's key range. Most sink formats carry only tables, so raw keys are excluded for those. */
-function rangeOf({ data, target }: Plot): Pick<ChangefeedSpec, 'startKey' | 'endKey'> {
+function rangeOf({ data, target }: ScenarioPlot): Pick<ChangefeedSpec, 'startKey' | 'endKey'> {
   const takesRawKeys = ['cluster', 'open', 'blackhole'].includes(target);
   return {
     startKey: data.includes('tables') || (data.includes('raw') && !takesRawKeys) ? 't1_r0' : '',
@@ -49,7 +49,7 @@ function rangeOf({ data, target }: Plot): Pick<ChangefeedSpec, 'startKey' | 'end
   };
 }
 
-function drawChangefeed(plot: Plot, rng: Rng): ChangefeedSpec {
+function drawChangefeed(plot: ScenarioPlot, rng: Rng): ChangefeedSpec {
   const { data, target, ending } = plot;
   const sink = drawSink(plot, rng);
   const canSplit = !['mysql', 'files'].includes(target) && !data.includes('tables');
@@ -65,7 +65,7 @@ function drawChangefeed(plot: Plot, rng: Rng): ChangefeedSpec {
   };
 }
 
-function drawPrecautions({ data, target, ending }: Plot, rng: Rng): Precautions {
+function drawPrecautions({ data, target, ending }: ScenarioPlot, rng: Rng): DisasterRecoverySpec {
   const isOpen = ending === undefined && !data.includes('raw');
   const hasPoints =
     ending === 'undo' || ending === 'flashback' || (isOpen && target === 'cluster' && rng.chance(1, 2));
@@ -87,7 +87,7 @@ function drawPrecautions({ data, target, ending }: Plot, rng: Rng): Precautions 
 }
 
 /** Draws a sink URI for the plot's target. Null if the target is the downstream cluster, or there is none. */
-function drawSink({ target }: Plot, rng: Rng): string | null {
+function drawSink({ target }: ScenarioPlot, rng: Rng): string | null {
   const some = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
   const partitions = `partition-num=${pick([1, 2, 3], rng)}`;
   const extension = 'enable-tidb-extension=true';
@@ -129,7 +129,7 @@ function drawStreaming(rng: Rng): StreamingSpec {
   const { accounts, levels, rich, total, alike, ledger, auditTotal, auditAccounts } = VIEWS;
   const more = [rich, total, alike, ledger, auditTotal, auditAccounts].filter(() => rng.chance(1, 2));
   return stream([accounts, levels, ...more], {
-    ...{ scope: pick(SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },
+    ...{ scope: pick(COMMIT_SCOPES, rng), isolation: rng.chance(3, 4), barrierRpc: pick(BARRIER_RPCS, rng) },
     ...{ barrierIntervalUs: pick([250, 1_000], rng) * US_PER_MS, checkpointFrequency: pick([1, 1, 3], rng) },
     ...{ inFlightBarriers: pick([2, 10_000], rng), maxLagEpochs: pick([0, 0, 2], rng) },
     ...{

@@ -1,32 +1,32 @@
 import type { Action } from '../../model/command.ts';
 import { captureProcess, type ProcessId } from '../../model/ids.ts';
 import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
-import { octave, pick } from '../chance.ts';
-import type { Place } from './place.ts';
+import { logUniformUs, pick } from '../chance.ts';
+import type { IncidentSite } from './place.ts';
 
 /** A temporary fault: the actions that begin it, and those that end it. */
-export interface Hindrance {
+export interface TemporaryFault {
   readonly begin: readonly Action[];
   readonly end: readonly Action[];
 }
 
-type Draw = (place: Place, lastsUs: number) => Hindrance;
+type Draw = (place: IncidentSite, lastsUs: number) => TemporaryFault;
 
 const storeProcess = (store: number): ProcessId => `store-${store}`;
 
-function faults(kind: string, each: readonly Readonly<Record<string, string | number>>[]): Hindrance {
+function faults(kind: string, each: readonly Readonly<Record<string, string | number>>[]): TemporaryFault {
   return {
     begin: each.map((given, i) => ({ do: 'fault', id: `hunt${i}`, fault: kind, with: given })),
     end: each.map((_, i) => ({ do: 'heal', id: `hunt${i}` })),
   };
 }
 
-function capturesOf({ scenario }: Place): ProcessId[] {
+function capturesOf({ scenario }: IncidentSite): ProcessId[] {
   return scenario.cluster.captures.map((_, i) => captureProcess(i));
 }
 
 /** Returns pairs of a process and a service to which it sends requests. */
-function serviceLinks(place: Place): (readonly [ProcessId, ProcessId])[] {
+function serviceLinks(place: IncidentSite): (readonly [ProcessId, ProcessId])[] {
   const { changefeeds, recovery, etcd, pd } = place.scenario.cluster;
   const store = storeProcess(place.victim);
   const targets = changefeeds.flatMap(({ sink }) => {
@@ -80,7 +80,7 @@ const lostService: Draw = (place) => {
 const slowPeer: Draw = ({ victim, stores, rng }) => {
   const [from, to] = [victim, pick(stores, rng)].map(storeProcess);
   const ways = pick(['one', 'both'], rng);
-  return faults('slow-link', [{ from: from ?? '', to: to ?? '', ways, addUs: octave(125, 5, rng) }]);
+  return faults('slow-link', [{ from: from ?? '', to: to ?? '', ways, addUs: logUniformUs(125, 5, rng) }]);
 };
 
 /** Stalls a worker on the victim store or on all other stores, for the Region, its neighbour, or all Regions. */
@@ -101,4 +101,4 @@ const DRAWS = [
   ...[stalledWorker, stalledWorker, stalledWorker, stalledWorker],
 ];
 
-export const drawHindrance: Draw = (place, lastsUs) => pick(DRAWS, place.rng)(place, lastsUs);
+export const drawTemporaryFault: Draw = (place, lastsUs) => pick(DRAWS, place.rng)(place, lastsUs);

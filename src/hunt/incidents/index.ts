@@ -2,15 +2,15 @@ import type { Rng } from '../../base/rng.ts';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { octave, pick } from '../chance.ts';
-import { drawHindrance } from './hindrances.ts';
-import { drawOperation, ofRegions } from './operations.ts';
-import { drawPlace, type Place } from './place.ts';
+import { logUniformUs, pick } from '../chance.ts';
+import { drawTemporaryFault } from './hindrances.ts';
+import { drawOperation, regionOperations } from './operations.ts';
+import { drawIncidentSite, type IncidentSite } from './place.ts';
 
 /** Draws the commands of an incident, with times relative to the first command. */
-type Incident = (place: Place) => readonly ScenarioCommand[];
+type Incident = (place: IncidentSite) => readonly ScenarioCommand[];
 
 /** The longest that a fault lasts in an incident. A liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
@@ -20,38 +20,38 @@ function timed(actions: readonly Action[], from: SimTime, gapUs = 0): ScenarioCo
   return actions.map((action, i) => ({ at: from + i * gapUs, ...action }));
 }
 
-function hindrance(place: Place, lastsUs: number): ScenarioCommand[] {
-  const { begin, end } = drawHindrance(place, lastsUs);
+function hindrance(place: IncidentSite, lastsUs: number): ScenarioCommand[] {
+  const { begin, end } = drawTemporaryFault(place, lastsUs);
   return [...timed(begin, 0), ...timed(end, lastsUs)];
 }
 
-const operationAlone: Incident = (place) => timed(drawOperation(place), 0, octave(125, 4, place.rng));
+const operationAlone: Incident = (place) => timed(drawOperation(place), 0, logUniformUs(125, 4, place.rng));
 
 const hindranceAlone: Incident = (place) =>
-  hindrance(place, pick([LONGEST_US, octave(2_000, 2, place.rng)], place.rng));
+  hindrance(place, pick([LONGEST_US, logUniformUs(2_000, 2, place.rng)], place.rng));
 
 /** Draws one or two operations during a fault. Their last step may come after the fault has healed. */
 const hinderedOperations: Incident = (place) => {
   const { rng } = place;
-  const lastsUs = octave(1_000, 3, rng);
+  const lastsUs = logUniformUs(1_000, 3, rng);
   const steps = Array.from({ length: rng.between(1, 2) }, () => drawOperation(place)).flat();
   const gapUs = Math.floor(lastsUs / (steps.length + pick([-0.5, 1, 4], rng)));
-  const from = Math.min(gapUs, octave(50, 3, rng));
-  return inOrder([...hindrance(place, lastsUs), ...timed(steps, from, gapUs)]);
+  const from = Math.min(gapUs, logUniformUs(50, 3, rng));
+  return sortCommands([...hindrance(place, lastsUs), ...timed(steps, from, gapUs)]);
 };
 
 const INCIDENTS = [operationAlone, hindranceAlone, ...Array<Incident>(4).fill(hinderedOperations)];
 
 /** Draws one incident for a cluster from its scenario alone: an operation, a fault, or operations during a fault. */
-export function incident(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
-  return pick(INCIDENTS, rng)(drawPlace(scenario, rng));
+export function drawIncident(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
+  return pick(INCIDENTS, rng)(drawIncidentSite(scenario, rng));
 }
 
 /** The most attempts to draw a fault that affects a given process. */
 const DRAWS_MAX = 30;
 
 /** Draws a replacement for a script's operation on a Region, or for a fault and its end. Empty for any other command. */
-export function insteadOf(
+export function drawReplacement(
   unit: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
   rng: Rng,
@@ -60,14 +60,14 @@ export function insteadOf(
   if (first === undefined || last === undefined) return [];
   const hindered = scenario.commands.flatMap(processesOf);
   if ('region' in first) {
-    const place = drawPlace(scenario, rng, first.region, hindered);
-    return timed(pick(ofRegions(place), rng), 0, octave(300, 1, rng));
+    const place = drawIncidentSite(scenario, rng, first.region, hindered);
+    return timed(pick(regionOperations(place), rng), 0, logUniformUs(300, 1, rng));
   }
   const [process] = processesOf(first);
   if (process === undefined) return [];
   const lastsUs = (last === first ? scenario.untilUs : last.at) - first.at;
   for (let draw = 0; draw < DRAWS_MAX; draw++) {
-    const drawn = hindrance(drawPlace(scenario, rng, undefined, [process]), lastsUs);
+    const drawn = hindrance(drawIncidentSite(scenario, rng, undefined, [process]), lastsUs);
     if (drawn.some((command) => processesOf(command)[0] === process)) return drawn;
   }
   return [];

@@ -3,15 +3,22 @@ import type { Action } from '../../model/command.ts';
 import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { firstBank, readersOf } from '../../scenario/workloads/traits.ts';
-import { octave, pick } from '../chance.ts';
-import type { Place } from './place.ts';
+import { logUniformUs, pick } from '../chance.ts';
+import type { IncidentSite } from './place.ts';
 
 /** The steps of one thing that an operator or a client does, in their order. */
 type Operation = readonly Action[];
 
 const KEYS = ['b', 'g', 'p', 'w'];
 
-export function ofRegions({ scenario, region, leader, victim, stores, rng }: Place): Operation[] {
+export function regionOperations({
+  scenario,
+  region,
+  leader,
+  victim,
+  stores,
+  rng,
+}: IncidentSite): Operation[] {
   const others = stores.filter((store) => store !== leader);
   const other = victim === leader ? pick(others.length > 0 ? others : stores, rng) : victim;
   const neighbour = region === 1 ? 2 : region - 1;
@@ -36,7 +43,7 @@ export function ofRegions({ scenario, region, leader, victim, stores, rng }: Pla
 }
 
 /** Returns an operation that replaces a store: a temporary store takes its replicas, and hands them to a new store on the same machine. */
-function ofStores({ scenario, region, leader, stores }: Place): Operation[] {
+function ofStores({ scenario, region, leader, stores }: IncidentSite): Operation[] {
   const az = scenario.cluster.stores[leader - 1]?.az ?? '';
   const standIn = stores.length + 1;
   return [
@@ -51,7 +58,7 @@ function ofStores({ scenario, region, leader, stores }: Place): Operation[] {
 }
 
 /** Returns client requests that no workload sends. A batch may name a key twice. */
-function ofClients({ rng }: Place): Operation[] {
+function ofClients({ rng }: IncidentSite): Operation[] {
   const keys = [1, 2, 3, 4].map(() => pick(KEYS, rng));
   const pairs = keys.map((key, i) => `${key}=v${i}`).join();
   return [
@@ -62,7 +69,7 @@ function ofClients({ rng }: Place): Operation[] {
   ];
 }
 
-function ofChangefeeds({ scenario: { cluster }, rng }: Place): Operation[] {
+function ofChangefeeds({ scenario: { cluster }, rng }: IncidentSite): Operation[] {
   if (cluster.changefeeds.length === 0) return [];
   const { id: changefeed, startKey } = pick(cluster.changefeeds, rng);
   const move = (): Action => {
@@ -86,7 +93,7 @@ function ofChangefeeds({ scenario: { cluster }, rng }: Place): Operation[] {
 }
 
 /** Returns operations that make a schema change, followed by another one or by something that makes the owner take the change up again. */
-function ofTables(place: Place): Operation[] {
+function ofTables(place: IncidentSite): Operation[] {
   const { scenario, rng } = place;
   const { tables = [] } = scenario.cluster;
   if (tables.length === 0) return [];
@@ -101,9 +108,9 @@ function ofTables(place: Place): Operation[] {
   return [[change()], ...ofChangefeeds(place)].map((after) => [change(), ...after]);
 }
 
-function ofReaders({ scenario, rng }: Place): Operation[] {
+function ofReaders({ scenario, rng }: IncidentSite): Operation[] {
   return readersOf(scenario).flatMap(({ id: reader }) =>
-    [0, octave(250, 6, rng)].map((stalenessUs): Operation => [
+    [0, logUniformUs(250, 6, rng)].map((stalenessUs): Operation => [
       { do: 'setReads', reader, replicaRead: pick(REPLICA_READS, rng), stalenessUs },
     ]),
   );
@@ -113,7 +120,7 @@ function ofReaders({ scenario, rng }: Place): Operation[] {
  * Returns operations in which one transaction holds locks on rows, perhaps across a change of Regions, while another transaction wants the
  * first of those rows.
  */
-function ofTransactions(place: Place): Operation[] {
+function ofTransactions(place: IncidentSite): Operation[] {
   const { scenario, rng } = place;
   const bank = firstBank(scenario);
   if (bank === undefined) return [];
@@ -132,17 +139,26 @@ function ofTransactions(place: Place): Operation[] {
     { do: 'txnCommit', txn: waiter },
     { do: pick(['txnCommit', 'txnCommit', 'txnRollback'], own), txn: holder },
   ];
-  return [[], pick(ofRegions({ ...place, rng: own }), own)].map((change) => [
+  return [[], pick(regionOperations({ ...place, rng: own }), own)].map((change) => [
     ...holds,
     ...change,
     ...contests,
   ]);
 }
 
-const LISTS = [ofRegions, ofStores, ofClients, ofChangefeeds, ofTables, ofTables, ofReaders, ofTransactions];
+const LISTS = [
+  regionOperations,
+  ofStores,
+  ofClients,
+  ofChangefeeds,
+  ofTables,
+  ofTables,
+  ofReaders,
+  ofTransactions,
+];
 
 /** Draws one of the operations that apply to the scenario's cluster. */
-export function drawOperation(place: Place): Operation {
+export function drawOperation(place: IncidentSite): Operation {
   return pick(
     LISTS.flatMap((list) => list(place)),
     place.rng,

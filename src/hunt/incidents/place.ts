@@ -4,7 +4,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
 
 /** The Region and stores that an incident affects. Most failures need two or three events in the same place. */
-export interface Place {
+export interface IncidentSite {
   readonly scenario: ScenarioDoc;
   readonly region: RegionId;
   /** The store that is likely to lead the Region. A wrong guess only makes a command impossible. */
@@ -16,12 +16,12 @@ export interface Place {
 }
 
 /** Draws the Region and stores for an incident. The victim is one of the `preferred` processes, if any of those is a store. */
-export function drawPlace(
+export function drawIncidentSite(
   scenario: ScenarioDoc,
   rng: Rng,
   region = rng.between(1, scenario.cluster.splitKeys.length + 1),
   preferred: readonly string[] = [],
-): Place {
+): IncidentSite {
   const stores = scenario.cluster.stores.map((_, i) => i + 1);
   // Regions are numbered from 1, and their initial leaders are assigned to the stores round-robin.
   const leader = 1 + ((region - 1) % stores.length);

@@ -1,32 +1,32 @@
 import type { Rng } from '../../base/rng.ts';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { octave, pick } from '../chance.ts';
-import { drawHindrance } from './hindrances.ts';
-import { ofRegions } from './operations.ts';
-import { drawPlace, type Place } from './place.ts';
+import { logUniformUs, pick } from '../chance.ts';
+import { drawTemporaryFault } from './hindrances.ts';
+import { regionOperations } from './operations.ts';
+import { drawIncidentSite, type IncidentSite } from './place.ts';
 
 /**
  * Draws operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and after the last one
  * everything is healed. The script is drawn without running it, so some of its commands will be impossible.
  */
-export function race(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
-  const lastsUs = octave(500, 2, rng);
-  const place = () => drawPlace(scenario, rng);
+export function drawRaceCommands(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
+  const lastsUs = logUniformUs(500, 2, rng);
+  const place = () => drawIncidentSite(scenario, rng);
   const several = (least: number, most: number, draw: (i: number) => ScenarioCommand[]) =>
     Array.from({ length: rng.between(least, most) }, (_, i) => draw(i)).flat();
-  return inOrder([
+  return sortCommands([
     ...fault(place(), 'first', 0, lastsUs),
-    ...several(0, 2, (i) => fault(place(), `more${i}`, rng.below(lastsUs), octave(250, 4, rng))),
+    ...several(0, 2, (i) => fault(place(), `more${i}`, rng.below(lastsUs), logUniformUs(250, 4, rng))),
     ...several(2, 5, () => operation(place(), rng.below(lastsUs))),
   ]);
 }
 
 /** Draws the commands that begin and end one fault. `name` makes the ids of overlapping faults unique. */
-function fault(place: Place, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
-  const { begin, end } = drawHindrance(place, lastsUs);
+function fault(place: IncidentSite, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
+  const { begin, end } = drawTemporaryFault(place, lastsUs);
   const named = (action: Action): Action =>
     action.do === 'fault' || action.do === 'heal' ? { ...action, id: `${action.id}-${name}` } : action;
   return [
@@ -39,10 +39,10 @@ function fault(place: Place, name: string, at: SimTime, lastsUs: number): Scenar
  * Draws the commands of one operation on a Region. PD runs one operator per Region at a time, so most steps first cancel the operator that
  * the stores may still be working on.
  */
-function operation(place: Place, from: SimTime): ScenarioCommand[] {
+function operation(place: IncidentSite, from: SimTime): ScenarioCommand[] {
   const { rng } = place;
-  const gapUs = octave(10, 5, rng);
-  return pick([...ofRegions(place), moveToNewStore(place)], rng).flatMap((step, i) => {
+  const gapUs = logUniformUs(10, 5, rng);
+  return pick([...regionOperations(place), moveToNewStore(place)], rng).flatMap((step, i) => {
     const at = from + i * gapUs;
     const cancel: ScenarioCommand[] =
       'region' in step && rng.chance(2, 3) ? [{ at, do: 'removeOperator', region: step.region }] : [];
@@ -51,7 +51,7 @@ function operation(place: Place, from: SimTime): ScenarioCommand[] {
 }
 
 /** Returns the actions that move a replica to a newly added store. In a race every store has every Region, so there is no other target. */
-function moveToNewStore({ scenario, region, victim, stores }: Place): readonly Action[] {
+function moveToNewStore({ scenario, region, victim, stores }: IncidentSite): readonly Action[] {
   return [
     { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },
     { do: 'movePeer', region, from: victim, to: stores.length + 1 },

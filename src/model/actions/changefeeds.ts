@@ -1,6 +1,14 @@
 import type { ZoneId, ChangefeedId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, momentParam, optional, orTso, param, rangeParam } from './declaration.ts';
+import {
+  declareAction,
+  choiceParam,
+  momentParam,
+  optional,
+  orTso,
+  param,
+  rangeParam,
+} from './declaration.ts';
 
 /** Actions on changefeeds and captures, which an operator sends to TiCDC's owner through its console or API. */
 
@@ -27,7 +35,7 @@ const TARGET = orTso(
 );
 
 export const CHANGEFEED_ACTIONS = {
-  createChangefeed: action({
+  createChangefeed: declareAction({
     words: 'Start replicating a key range to the downstream cluster, or to what `sink` names.',
     params: {
       changefeed: param('name', 'a new id'),
@@ -56,14 +64,14 @@ export const CHANGEFEED_ACTIONS = {
     example: 'createChangefeed changefeed=cf-2 startKey=a endKey=m',
     source: SOURCE,
   }),
-  pauseChangefeed: action({
+  pauseChangefeed: declareAction({
     words: 'Stop a changefeed; its checkpoint stays where it is.',
     params: { changefeed: CHANGEFEED },
     says: ({ changefeed }) => ['do.pause-changefeed', changefeed],
     example: 'pauseChangefeed changefeed=cf-1',
     source: SOURCE,
   }),
-  resumeChangefeed: action({
+  resumeChangefeed: declareAction({
     words: 'Let a stopped changefeed go on from its checkpoint.',
     params: {
       changefeed: CHANGEFEED,
@@ -80,14 +88,14 @@ export const CHANGEFEED_ACTIONS = {
     example: 'resumeChangefeed changefeed=cf-1',
     source: SOURCE,
   }),
-  removeChangefeed: action({
+  removeChangefeed: declareAction({
     words: 'Remove a changefeed and its checkpoint.',
     params: { changefeed: CHANGEFEED },
     says: ({ changefeed }) => ['do.remove-changefeed', changefeed],
     example: 'removeChangefeed changefeed=cf-1',
     source: SOURCE,
   }),
-  updateChangefeed: action({
+  updateChangefeed: declareAction({
     words:
       'Give a stopped changefeed another sink, end or filter. It goes on from its checkpoint when it is resumed.',
     params: {
@@ -100,7 +108,7 @@ export const CHANGEFEED_ACTIONS = {
     example: 'updateChangefeed changefeed=cf-1 sink=blackhole://',
     source: 'tiflow: cdc/api/v2/changefeed.go',
   }),
-  splitSpans: action({
+  splitSpans: declareAction({
     words:
       'Divide the spans of a changefeed anew, so that more captures share its work. It goes on from its checkpoint.',
     params: {
@@ -117,7 +125,7 @@ export const CHANGEFEED_ACTIONS = {
     example: 'splitSpans changefeed=cf-1 by=written-keys',
     source: 'tiflow: cdc/scheduler/internal/v3/keyspan/reconciler.go',
   }),
-  moveSpan: action({
+  moveSpan: declareAction({
     words: 'Move a span of a changefeed to another capture.',
     params: {
       changefeed: CHANGEFEED,
@@ -128,7 +136,7 @@ export const CHANGEFEED_ACTIONS = {
     example: 'moveSpan changefeed=cf-1 key=a to=capture-b',
     source: SOURCE,
   }),
-  drainCapture: action({
+  drainCapture: declareAction({
     words:
       'Move every span away from a capture, as before an upgrade of TiCDC. TiKV-CDC does not do this on SIGTERM.',
     params: { process: param('process', 'for example capture-a') },
@@ -136,7 +144,7 @@ export const CHANGEFEED_ACTIONS = {
     example: 'drainCapture process=capture-a',
     source: SOURCE,
   }),
-  addCapture: action({
+  addCapture: declareAction({
     words:
       'Start another capture in a zone. It joins through etcd, and the owner moves spans to it when it next balances them.',
     params: { az: param('az', 'the zone, for example az-2') },

@@ -120,19 +120,19 @@ type OptionalIn<P extends Params> = {
 }[keyof P];
 
 /** The fields that an action with these parameters has. */
-export type FieldsOf<P extends Params> = {
+export type ActionFields<P extends Params> = {
   readonly [Field in Exclude<keyof P, OptionalIn<P>>]: ValueOf<P[Field]>;
 } & {
   readonly [Field in OptionalIn<P>]?: ValueOf<P[Field]> | TsoOf<P[Field]>;
 };
 
 /** Declares one kind of action, independent of any run. `src/engine/actions/` checks that an action is possible, and carries it out. */
-export interface Declaration<P extends Params = Params> {
+export interface ActionDeclaration<P extends Params = Params> {
   /** One sentence that describes what the action does. */
   readonly words: string;
   readonly params: P;
   /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
-  readonly says: (action: FieldsOf<P> & { readonly do: string }) => ActionStatement;
+  readonly says: (action: ActionFields<P> & { readonly do: string }) => ActionStatement;
   /** True if the run's fingerprint hashes the action's typed text instead of `says`, which can then change freely. */
   readonly hashedAsTyped?: true;
   /** An example of the action, as a user would type it. */
@@ -142,6 +142,8 @@ export interface Declaration<P extends Params = Params> {
 }
 
 /** Returns `declaration` unchanged. It exists so that TypeScript infers the argument of `says` from `params`. */
-export function action<const P extends Params>(declaration: Declaration<P>): Declaration<P> {
+export function declareAction<const P extends Params>(
+  declaration: ActionDeclaration<P>,
+): ActionDeclaration<P> {
   return declaration;
 }

@@ -1,7 +1,7 @@
-import { RECOVERY_WAYS, UNDO_MODES } from '../recovery.ts';
-import type { RecoveryWay } from '../recovery.ts';
+import { RECOVERY_METHODS, UNDO_MODES } from '../recovery.ts';
+import type { RecoveryMethod } from '../recovery.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 const STORAGE = param('storage', 'a folder of the object store, such as s3://backup/monday');
 const BR = {
@@ -17,19 +17,19 @@ const HOUR_US = 3_600_000_000;
 
 /** Actions for the loss of the whole upstream cluster, and for recovery on the downstream cluster. */
 export const DISASTER_ACTIONS = {
-  disaster: action({
+  disaster: declareAction({
     words: 'Lose the upstream cluster for good, with all that is on its disks. Clients stay.',
     params: {},
     says: () => ['do.disaster'],
     example: 'disaster',
     source: 'jepsen: jepsen/src/jepsen/nemesis.clj',
   }),
-  recover: action({
+  recover: declareAction({
     words:
       'After a disaster, bring the downstream into a state that upstream once had. Redo also works as a drill, on a paused changefeed.',
     params: {
       way: choiceParam(
-        RECOVERY_WAYS,
+        RECOVERY_METHODS,
         'undo: back to the last syncpoint, by the change log of the downstream cluster; redo: forward to the end of the redo log; flashback: back to a syncpoint, by the old versions in the stores',
       ),
       mode: optional(
@@ -53,14 +53,14 @@ export const DISASTER_ACTIONS = {
     example: 'recover way=undo',
     source: 'tiflow#2352',
   }),
-  redoMeta: action({
+  redoMeta: declareAction({
     words: 'Read how far a redo log reaches.',
     params: { storage: STORAGE },
     says: ({ storage }) => ['do.redo-meta', storage],
     example: 'redoMeta storage=s3://redo/cf-1',
     source: 'tiflow: pkg/cmd/redo/meta.go',
   }),
-  switchover: action({
+  switchover: declareAction({
     words:
       'Move the application to the downstream cluster as planned: stop writes, wait for the checkpoint, reverse the changefeed.',
     params: {},
@@ -68,7 +68,7 @@ export const DISASTER_ACTIONS = {
     example: 'switchover',
     source: 'tiflow: cdc/api/v2/changefeed.go',
   }),
-  backup: action({
+  backup: declareAction({
     words: 'Copy the raw keys of the upstream cluster into the object store, Region by Region.',
     params: {
       ...BR,
@@ -88,7 +88,7 @@ export const DISASTER_ACTIONS = {
     example: 'backup storage=s3://backup/monday',
     source: 'migration: br/pkg/task/backup_raw.go',
   }),
-  restore: action({
+  restore: declareAction({
     words: 'Write a backup of raw keys into the downstream cluster.',
     params: BR,
     says: ({ storage }) => ['do.restore', storage],
@@ -103,7 +103,7 @@ export type DisasterActionSentences = {
   'do.redo-meta': [storage: string];
   'do.backup': [storage: string];
   'do.restore': [storage: string];
-  'do.recover': [way: RecoveryWay];
+  'do.recover': [way: RecoveryMethod];
 };
 
 export const disasterActionWords: WordsFor<DisasterActionSentences> = {

@@ -1,17 +1,17 @@
 import type { ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action } from './declaration.ts';
+import { declareAction } from './declaration.ts';
 
 /** Actions that make a leader elected through etcd resign: the TiCDC owner or the PD leader. */
 export const ELECTION_ACTIONS = {
-  resignOwner: action({
+  resignOwner: declareAction({
     words: 'Make the owner of the capture cluster give up its election.',
     params: {},
     says: () => ['do.resign-owner'],
     example: 'resignOwner',
     source: 'tiflow: cdc/api/v1/api.go',
   }),
-  resignPd: action({
+  resignPd: declareAction({
     words: 'Make the leader of PD give up its leadership.',
     params: {},
     says: () => ['do.resign-pd-leader'],

@@ -1,13 +1,13 @@
 import type { FaultStatement } from '../words/faults.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, param, rangeParam } from './declaration.ts';
+import { declareAction, param, rangeParam } from './declaration.ts';
 
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 const SALT_MAX = 1_000_000;
 
 /** Actions that begin or heal a fault of `src/faults/`, change the random draws, or demand that the cluster recovers. */
 export const FAULT_ACTIONS = {
-  fault: action({
+  fault: declareAction({
     words: 'Begin a fault of the catalogue; it lasts until it is healed.',
     params: {
       id: param('name', 'a name for healing it'),
@@ -18,21 +18,21 @@ export const FAULT_ACTIONS = {
     example: 'fault id=f1 fault=partition-az az=az-2',
     source: SOURCE,
   }),
-  heal: action({
+  heal: declareAction({
     words: 'End a fault.',
     params: { id: param('name', 'the name given when it began') },
     says: ({ id }) => ['do.heal-fault', id],
     example: 'heal id=f1',
     source: SOURCE,
   }),
-  reroll: action({
+  reroll: declareAction({
     words: 'Change every later random draw: latencies, timeouts, and what clients do.',
     params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives another future') },
     says: ({ salt }) => ['do.reroll', salt],
     example: 'reroll salt=1',
     source: 'Antithesis documentation, “Causality analysis”',
   }),
-  expectRecovery: action({
+  expectRecovery: declareAction({
     words:
       'Demand that every Region serves and everything catches up. A run that hangs instead violates a check. Open named transactions are rolled back.',
     params: {},

@@ -32,7 +32,7 @@ import { TXN_ACTIONS, txnActionWords } from './txn.ts';
 import type { TxnActionSentences } from './txn.ts';
 
 /** Every kind of action, in the order in which lists show them and a nemesis draws them. */
-export const DECLARATIONS = {
+export const ACTION_DECLARATIONS = {
   ...REGION_ACTIONS,
   ...PD_ACTIONS,
   ...STORE_ACTIONS,
@@ -50,10 +50,10 @@ export const DECLARATIONS = {
   ...TXN_ACTIONS,
 };
 
-export const ACTION_KINDS: readonly ActionKind[] = Object.keys(DECLARATIONS).filter(isActionKind);
+export const ACTION_KINDS: readonly ActionKind[] = Object.keys(ACTION_DECLARATIONS).filter(isActionKind);
 
 export function isActionKind(text: string): text is ActionKind {
-  return Object.hasOwn(DECLARATIONS, text);
+  return Object.hasOwn(ACTION_DECLARATIONS, text);
 }
 
 /** The messages that describe actions: those of a user, and those of PD's operators. Keys in them are user keys. */
@@ -94,11 +94,12 @@ export const actionWords: WordsFor<ActionSentences> = {
 };
 
 /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
-export function statementOf(action: Action): ActionStatement {
+export function actionStatement(action: Action): ActionStatement {
   return said(action.do, action);
 }
 
-const SAYS: { readonly [K in ActionKind]: { says(action: ActionOf[K]): ActionStatement } } = DECLARATIONS;
+const SAYS: { readonly [K in ActionKind]: { says(action: ActionOf[K]): ActionStatement } } =
+  ACTION_DECLARATIONS;
 
 function said<K extends ActionKind>(kind: K, action: ActionOf[K]): ActionStatement {
   return SAYS[kind].says(action);

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../ids.ts';
 import type { StatementOf, WordsFor } from '../words/statement.ts';
 import { formatDuration, US_PER_S } from '../time.ts';
-import { action, optional, rangeParam } from './declaration.ts';
+import { declareAction, optional, rangeParam } from './declaration.ts';
 
 /** Actions that drop, delay or duplicate a single message in flight. */
 
@@ -18,14 +18,14 @@ const MESSAGE = rangeParam(
 );
 
 export const MESSAGE_ACTIONS = {
-  dropMessage: action({
+  dropMessage: declareAction({
     words: 'Lose one message on its way.',
     params: { message: MESSAGE },
     says: ({ message }) => ['do.drop-message', ['message.number', message]],
     example: 'dropMessage message=1207',
     source: SOURCE,
   }),
-  delayMessage: action({
+  delayMessage: declareAction({
     words: 'Let one message arrive later; what was sent behind it on its connection waits for it.',
     params: {
       message: MESSAGE,
@@ -35,7 +35,7 @@ export const MESSAGE_ACTIONS = {
     example: 'delayMessage message=1207 byUs=50000',
     source: SOURCE,
   }),
-  duplicateMessage: action({
+  duplicateMessage: declareAction({
     words: 'Let one raft message arrive twice.',
     params: {
       message: MESSAGE,

@@ -2,27 +2,27 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
-import { action, choiceParam, param } from './declaration.ts';
+import { declareAction, choiceParam, param } from './declaration.ts';
 
 const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
 /** Actions that change PD's operators, store labels, schedulers and settings. */
 export const PD_ACTIONS = {
-  removeOperator: action({
+  removeOperator: declareAction({
     words: 'Make PD forget what it is doing to a Region (pd-ctl operator remove).',
     params: { region: param('region', 'the Region') },
     says: ({ region }) => ['do.remove-operator', region],
     example: 'removeOperator region=3',
     source: SOURCE,
   }),
-  labelStore: action({
+  labelStore: declareAction({
     words: 'Say in which zone a store counts as being (pd-ctl store label). It stays where it is.',
     params: { store: param('store', 'the store'), zone: param('az', 'the zone that its label names') },
     says: ({ store, zone }) => ['do.label-store', store, zone],
     example: 'labelStore store=3 zone=az-1',
     source: SOURCE,
   }),
-  pdScheduler: action({
+  pdScheduler: declareAction({
     words: 'Switch one of PD’s schedulers or checkers on or off.',
     params: {
       name: choiceParam(PD_SCHEDULERS, `one of ${PD_SCHEDULERS.join(', ')}`),
@@ -32,7 +32,7 @@ export const PD_ACTIONS = {
     example: 'pdScheduler name=balance-leader state=on',
     source: SOURCE,
   }),
-  pdConfig: action({
+  pdConfig: declareAction({
     words: 'Change one of PD’s settings while the cluster runs (pd-ctl config set).',
     params: {
       name: choiceParam(PD_OPTIONS, `one of ${PD_OPTIONS.join(', ')}`),

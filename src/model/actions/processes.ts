@@ -1,6 +1,6 @@
 import type { ZoneId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, param } from './declaration.ts';
+import { declareAction, param } from './declaration.ts';
 
 /** Actions that signal a process, or cut the power of a whole zone. */
 
@@ -10,42 +10,42 @@ const PROCESS = param('process', 'for example store-2, capture-a, pd-1');
 const ZONE = param('az', 'the zone, for example az-2');
 
 export const PROCESS_ACTIONS = {
-  kill: action({
+  kill: declareAction({
     words: 'Crash a process: what was not on its disk is lost.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.kill', process],
     example: 'kill process=capture-a',
     source: SOURCE,
   }),
-  restart: action({
+  restart: declareAction({
     words: 'Start a crashed process again from its disk.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.restart', process],
     example: 'restart process=capture-a',
     source: SOURCE,
   }),
-  pause: action({
+  pause: declareAction({
     words: 'Freeze a process (SIGSTOP): it keeps its memory while the world goes on.',
     params: { process: PROCESS },
     says: ({ process }) => ['do.pause', process],
     example: 'pause process=store-2',
     source: SOURCE,
   }),
-  resume: action({
+  resume: declareAction({
     words: 'Let a paused process continue (SIGCONT).',
     params: { process: PROCESS },
     says: ({ process }) => ['do.resume', process],
     example: 'resume process=store-2',
     source: SOURCE,
   }),
-  killAz: action({
+  killAz: declareAction({
     words: 'Crash every process of a zone at once, as a power cut does.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.kill-zone', zone],
     example: 'killAz az=az-2',
     source: SOURCE,
   }),
-  restartAz: action({
+  restartAz: declareAction({
     words: 'Start every crashed process of a zone again from its disk.',
     params: { az: ZONE },
     says: ({ az: zone }) => ['do.restart-zone', zone],

@@ -2,14 +2,14 @@ import { TYPED_VALUE_BYTES_MAX } from '../command.ts';
 import type { WordsFor } from '../words/statement.ts';
 import type { ActionStatement } from './index.ts';
 import { formatFields } from './format-fields.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** The RawKV operations that a user can type. Each goes through the client like any other operation. */
 
 const SOURCE = 'client-go: rawkv/rawkv.go';
 
 /** The limit of a scan that gives none, in keys. */
-export const SCAN_DEFAULT = 100;
+export const SCAN_LIMIT_DEFAULT = 100;
 /** The largest scan limit that can be typed. It exceeds what the client accepts, so that the client's refusal can be seen. */
 const SCAN_MAX = 1_000_000;
 
@@ -21,7 +21,7 @@ const STORE = optional(
 );
 
 export const RAW_ACTIONS = {
-  put: action({
+  put: declareAction({
     words: 'Write a key through a client.',
     params: {
       key: KEY,
@@ -32,25 +32,25 @@ export const RAW_ACTIONS = {
       ttl: TTL,
       store: STORE,
     },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'put key=g value=hello',
     source: SOURCE,
   }),
-  delete: action({
+  delete: declareAction({
     words: 'Delete a key through a client.',
     params: { key: KEY, store: STORE },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'delete key=g',
     source: SOURCE,
   }),
-  get: action({
+  get: declareAction({
     words: 'Read a key through a client.',
     params: { key: KEY, store: STORE },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'get key=g',
     source: SOURCE,
   }),
-  cas: action({
+  cas: declareAction({
     words: 'Write a key if it holds what is expected (compare-and-swap in atomic mode).',
     params: {
       key: KEY,
@@ -58,41 +58,43 @@ export const RAW_ACTIONS = {
       value: param('text', 'the new value'),
       store: STORE,
     },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'cas key=g expected=hello value=bye',
     source: SOURCE,
   }),
-  batchPut: action({
+  batchPut: declareAction({
     words: 'Write several keys through a client: one request for each Region.',
     params: { pairs: param('pairs', 'keys and values: a=1,b=2'), ttl: TTL },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'batchPut pairs="a=1,b=2"',
     source: SOURCE,
   }),
-  batchGet: action({
+  batchGet: declareAction({
     words: 'Read several keys through a client: one request for each Region.',
     params: { keys: KEYS },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'batchGet keys=a,b',
     source: SOURCE,
   }),
-  batchDelete: action({
+  batchDelete: declareAction({
     words: 'Delete several keys through a client: one request for each Region.',
     params: { keys: KEYS },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'batchDelete keys=a,b',
     source: SOURCE,
   }),
-  scan: action({
+  scan: declareAction({
     words: 'Read a range of keys in order through a client, Region after Region.',
     params: {
       from: optional(param('typedKey', 'first key; the very first when omitted')),
       to: optional(param('typedKey', 'first key behind the range; the end when omitted')),
-      limit: optional(rangeParam('number', 1, SCAN_MAX, `how many at most; ${SCAN_DEFAULT} when omitted`)),
+      limit: optional(
+        rangeParam('number', 1, SCAN_MAX, `how many at most; ${SCAN_LIMIT_DEFAULT} when omitted`),
+      ),
       reverse: optional(choiceParam(['yes', 'no'], 'yes: from the end backwards')),
       keyOnly: optional(choiceParam(['yes', 'no'], 'yes: keys without values')),
     },
-    says: asTyped,
+    says: typedActionStatement,
     example: 'scan from=a to=m limit=10',
     source: SOURCE,
   }),
@@ -110,11 +112,11 @@ export const rawActionWords: WordsFor<RawActionSentences> = {
 /** A typed operation is described by its own text, cut to this length because a pasted key can be kilobytes long. */
 const TYPED_CHARS_MAX = 200;
 
-export function asTyped(given: { readonly do: string }): ActionStatement {
-  return ['do.typed', typedText(given)];
+export function typedActionStatement(given: { readonly do: string }): ActionStatement {
+  return ['do.typed', typedActionText(given)];
 }
 
-export function typedText(given: { readonly do: string }): string {
+export function typedActionText(given: { readonly do: string }): string {
   // A command of a document also has its time, `at`, among its fields.
   const names = Object.keys(given).filter((name) => name !== 'do' && name !== 'at');
   const text = formatFields(given, names);

@@ -2,16 +2,16 @@ import type { StoreId } from '../ids.ts';
 import { REPLICA_READS } from '../reads.ts';
 import type { ReadPolicy } from '../reads.ts';
 import { US_PER_S } from '../time.ts';
-import { staleness } from '../words/amounts.ts';
+import { formatStaleness } from '../words/amounts.ts';
 import type { StatementOf, WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions on a `reads` workload: changing its read policy, and reading one record. */
 
 const READER = param('name', 'the id of a reads workload');
 
 export const READ_ACTIONS = {
-  setReads: action({
+  setReads: declareAction({
     words: 'Change how a reader reads, from its next read on.',
     params: {
       reader: READER,
@@ -31,7 +31,7 @@ export const READ_ACTIONS = {
     example: 'setReads reader=far replicaRead=follower',
     source: 'client-go: internal/locate/replica_selector.go',
   }),
-  read: action({
+  read: declareAction({
     words: 'Read one record with a reader’s current read policy.',
     params: {
       reader: READER,
@@ -83,8 +83,8 @@ export const readActionWords: WordsFor<ReadActionSentences> = {
   'do.read': (reader, key, store) =>
     `let reader ${reader} read ${JSON.stringify(key)}${store === null ? '' : ` from store ${store}`}`,
   'as-of.present': 'the present',
-  'as-of.past': (us) => `as of ${staleness(us)} ago`,
-  'as-of.within': (us) => `as of at most ${staleness(us)} ago`,
+  'as-of.past': (us) => `as of ${formatStaleness(us)} ago`,
+  'as-of.within': (us) => `as of at most ${formatStaleness(us)} ago`,
   'as-of.bounded': 'with bounded staleness',
   'as-of.exact': 'with exact staleness',
 };

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, optional, param } from './declaration.ts';
+import { declareAction, optional, param } from './declaration.ts';
 
 /** Actions that ask PD to change a Region. */
 
@@ -9,7 +9,7 @@ const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 const REGION = param('region', 'the Region');
 
 export const REGION_ACTIONS = {
-  splitRegion: action({
+  splitRegion: declareAction({
     words: 'Split a Region in two, at a key or in the middle of its data.',
     params: {
       region: REGION,
@@ -20,7 +20,7 @@ export const REGION_ACTIONS = {
     example: 'splitRegion region=3 key=g',
     source: SOURCE,
   }),
-  mergeRegion: action({
+  mergeRegion: declareAction({
     words: 'Merge a Region into its neighbour.',
     params: {
       region: REGION,
@@ -31,28 +31,28 @@ export const REGION_ACTIONS = {
     example: 'mergeRegion region=3 target=4',
     source: SOURCE,
   }),
-  transferLeader: action({
+  transferLeader: declareAction({
     words: 'Hand the leadership of a Region to its peer on another store.',
     params: { region: REGION, store: param('store', 'the store that shall lead') },
     says: ({ region, store }) => ['do.transfer-leader', region, store],
     example: 'transferLeader region=3 store=2',
     source: SOURCE,
   }),
-  addPeer: action({
+  addPeer: declareAction({
     words: 'Give a Region one more replica: a learner first, a voter once it has caught up.',
     params: { region: REGION, store: param('store', 'the store that shall hold it') },
     says: ({ region, store }) => ['do.add-replica', region, store],
     example: 'addPeer region=3 store=4',
     source: SOURCE,
   }),
-  removePeer: action({
+  removePeer: declareAction({
     words: 'Take a replica of a Region away from a store.',
     params: { region: REGION, store: param('store', 'the store that holds it') },
     says: ({ region, store }) => ['do.remove-replica', region, store],
     example: 'removePeer region=3 store=2',
     source: SOURCE,
   }),
-  movePeer: action({
+  movePeer: declareAction({
     words: 'Move a replica of a Region to another store, through joint consensus.',
     params: {
       region: REGION,

@@ -1,11 +1,11 @@
 import type { RegionId } from '../ids.ts';
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions on the run itself and its load, as opposed to a server. */
 export const RUN_ACTIONS = {
-  continueRun: action({
+  continueRun: declareAction({
     words: 'Keep the run going past its end, under its steady load. A run without a load gets a light one.',
     params: {
       script: optional(
@@ -19,7 +19,7 @@ export const RUN_ACTIONS = {
     example: 'continueRun',
     source: 'RaftScope, “state.js”, whose run has no end',
   }),
-  hotRegion: action({
+  hotRegion: declareAction({
     words: 'Make a Region hot: for a while, a client also writes to 16 raw keys at its start.',
     params: {
       region: param('region', 'the Region'),

@@ -1,10 +1,10 @@
-import { DDL_OPS, qualified, verbOf } from '../catalogue.ts';
+import { DDL_OPS, qualifiedTableName, ddlVerbOf } from '../catalogue.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** The action that runs DDL in TiDB. The statement is built from the parameters; no SQL is parsed. */
 export const SCHEMA_ACTIONS = {
-  ddl: action({
+  ddl: declareAction({
     words: 'Change the schema upstream. It needs a document with `cluster.tables`.',
     params: {
       op: choiceParam(DDL_OPS, 'the kind of change'),
@@ -16,7 +16,7 @@ export const SCHEMA_ACTIONS = {
       default: optional(rangeParam('number', 0, 1_000_000_000, 'of an added column; NULL when omitted')),
       to: optional(param('sqlNames', 'the new name of each renamed table, such as old,journal')),
     },
-    says: ({ op, table }) => ['do.ddl', verbOf(op), table.split(',').map(qualified).join(', ')],
+    says: ({ op, table }) => ['do.ddl', ddlVerbOf(op), table.split(',').map(qualifiedTableName).join(', ')],
     example: 'ddl op=addColumn table=journal column=fee default=0',
     source: 'tidb: docs/design/2018-10-08-online-DDL.md',
   }),

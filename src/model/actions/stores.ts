@@ -1,7 +1,7 @@
 import type { ZoneId, StoreId } from '../ids.ts';
 import { DISK_GIB_MAX } from '../placement/store-spec.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions that add, remove or restart whole stores, or evict their leaders. */
 
@@ -11,21 +11,21 @@ const TIUP = 'tiup: components/cluster/command';
 const STORE = param('store', 'the store');
 
 export const STORE_ACTIONS = {
-  deleteStore: action({
+  deleteStore: declareAction({
     words: 'Take a store out of service (pd-ctl store delete): PD empties it, then it is gone for good.',
     params: { store: STORE },
     says: ({ store }) => ['do.delete-store', store],
     example: 'deleteStore store=2',
     source: `${PD_CTL}/store_command.go`,
   }),
-  cancelDeleteStore: action({
+  cancelDeleteStore: declareAction({
     words: 'Keep a store that is being emptied (pd-ctl store cancel-delete).',
     params: { store: STORE },
     says: ({ store }) => ['do.cancel-delete-store', store],
     example: 'cancelDeleteStore store=2',
     source: `${PD_CTL}/store_command.go`,
   }),
-  addStore: action({
+  addStore: declareAction({
     words: 'Add a new, empty store to a zone (tiup cluster scale-out).',
     params: {
       az: param('az', 'the zone, for example az-2; it may be a new one'),
@@ -42,7 +42,7 @@ export const STORE_ACTIONS = {
     example: 'addStore az=az-2',
     source: `${TIUP}/scale_out.go`,
   }),
-  evictLeader: action({
+  evictLeader: declareAction({
     words:
       'Evict all leaders from a store (pd-ctl scheduler add evict-leader-scheduler), or let it lead again.',
     params: {
@@ -53,7 +53,7 @@ export const STORE_ACTIONS = {
     example: 'evictLeader store=2',
     source: `${PD_CTL}/scheduler.go`,
   }),
-  rollingRestart: action({
+  rollingRestart: declareAction({
     words: 'Restart every store, one after the other, each without leaders (tiup cluster reload).',
     params: {
       downUs: optional(
@@ -64,7 +64,7 @@ export const STORE_ACTIONS = {
     example: 'rollingRestart',
     source: `${TIUP}/reload.go`,
   }),
-  removeFailedStores: action({
+  removeFailedStores: declareAction({
     words:
       'Give stores up as lost for good, so that Regions without a majority go on with what is left (pd-ctl unsafe remove-failed-stores).',
     params: { stores: param('text', 'their ids, for example 2,3') },
@@ -72,7 +72,7 @@ export const STORE_ACTIONS = {
     example: 'removeFailedStores stores=2,3',
     source: `${PD_CTL}/unsafe_command.go`,
   }),
-  loseDisk: action({
+  loseDisk: declareAction({
     words: 'Lose the disk of a store with all that is on it: it cannot come back.',
     params: { store: STORE },
     says: ({ store }) => ['do.lose-disk', store],

@@ -1,7 +1,7 @@
 import { STREAM_LIMITS } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, optional, param, rangeParam } from './declaration.ts';
 
 const stream = optional(param('name', 'the streaming cluster; all of them when left out'));
 const view = param('text', 'a materialized view, such as rich or audit.rich');
@@ -9,7 +9,7 @@ const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 
 /** Actions on a streaming database. */
 export const STREAM_ACTIONS = {
-  sql: action({
+  sql: declareAction({
     words: 'Send a statement to the front end of a streaming cluster.',
     params: {
       text: param('text', 'SELECT, CREATE, DROP, ALTER SYSTEM, SET, SHOW JOBS, FLUSH or RECOVER'),
@@ -19,28 +19,28 @@ export const STREAM_ACTIONS = {
     example: 'sql text="SELECT * FROM total"',
     source: CHECKPOINTS,
   }),
-  slowView: action({
+  slowView: declareAction({
     words: 'Set what one changed row costs the actor of a materialized view.',
     params: { view, rowUs: rangeParam('duration', 1, STREAM_LIMITS.rowUs, 'the time for one row'), stream },
     says: ({ view: name, rowUs }) => ['do.slow-view', name, rowUs],
     example: 'slowView view=levels rowUs=100000',
     source: 'risingwave#14041',
   }),
-  failActor: action({
+  failActor: declareAction({
     words: 'Make the actor of a materialized view fail.',
     params: { view, stream },
     says: ({ view: name }) => ['do.fail-actor', name],
     example: 'failActor view=levels',
     source: 'risingwave#14041',
   }),
-  failUpload: action({
+  failUpload: declareAction({
     words: 'Make the next upload of a compute node fail.',
     params: { process: param('process', 'the compute node') },
     says: ({ process }) => ['do.fail-upload', process],
     example: 'failUpload process=mv-compute-2',
     source: CHECKPOINTS,
   }),
-  unregisterNode: action({
+  unregisterNode: declareAction({
     words:
       'Drop a compute node without waiting for its timeout, like `risectl meta unregister-workers`. Its views move to the other nodes.',
     params: { process: param('process', 'the compute node') },
@@ -48,7 +48,7 @@ export const STREAM_ACTIONS = {
     example: 'unregisterNode process=mv-compute-2',
     source: CHECKPOINTS,
   }),
-  failCommit: action({
+  failCommit: declareAction({
     words: 'Make the next commit of a streaming cluster fail.',
     params: { stream },
     says: () => ['do.fail-commit'],

@@ -2,7 +2,7 @@ import type { ProcessId } from '../ids.ts';
 import { TXN_MODES } from '../txn.ts';
 import type { TxnMode } from '../txn.ts';
 import type { WordsFor } from '../words/statement.ts';
-import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
+import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
 /** Actions for the statements of a named transaction on a bank's accounts. They run in order, and an error skips the rest. */
 
@@ -14,7 +14,7 @@ export const UPDATE_ROWS_MAX = 1_000;
 const ACCOUNT_MAX = 9_999;
 
 export const TXN_ACTIONS = {
-  txnBegin: action({
+  txnBegin: declareAction({
     words: 'Begin a named transaction, with TiDB’s defaults.',
     params: {
       txn: TXN,
@@ -26,7 +26,7 @@ export const TXN_ACTIONS = {
     example: 'txnBegin txn=a',
     source: SOURCE,
   }),
-  txnUpdate: action({
+  txnUpdate: declareAction({
     words: 'Update accounts in a named transaction: rewrite their notes, or transfer money.',
     params: {
       txn: TXN,
@@ -48,7 +48,7 @@ export const TXN_ACTIONS = {
     example: 'txnUpdate txn=a account=3',
     source: SOURCE,
   }),
-  txnCommit: action({
+  txnCommit: declareAction({
     words: 'Commit a named transaction.',
     params: { txn: TXN },
     says: ({ txn }) => ['do.txn-commit', txn],
@@ -56,7 +56,7 @@ export const TXN_ACTIONS = {
     example: 'txnCommit txn=a',
     source: SOURCE,
   }),
-  txnRollback: action({
+  txnRollback: declareAction({
     words: 'Roll a named transaction back.',
     params: { txn: TXN },
     says: ({ txn }) => ['do.txn-rollback', txn],

@@ -6,7 +6,7 @@ import type { SinkError } from '../words/servers.ts';
 type Job = { version: number; verb: string; table: string };
 
 /** A schema change on its way through a changefeed; `ts` is its commit ts upstream. */
-export type CarriedJob = Job & { changefeed: ChangefeedId; ts: Ts };
+export type ChangefeedDdlFields = Job & { changefeed: ChangefeedId; ts: Ts };
 
 /** Trace events of schema changes, from their submission to the target of a changefeed. */
 export type DdlEvent =
@@ -22,16 +22,16 @@ export type DdlEvent =
       filter?: readonly string[];
     }
   /** The owner pulled the schema change, which is now a barrier for its table, or for all tables if `global`. */
-  | ({ kind: 'ddl.pulled'; global: boolean } & CarriedJob)
+  | ({ kind: 'ddl.pulled'; global: boolean } & ChangefeedDdlFields)
   /** The checkpoint reached the schema change, and the owner sent it downstream. */
-  | ({ kind: 'ddl.sent'; process: ProcessId } & CarriedJob)
+  | ({ kind: 'ddl.sent'; process: ProcessId } & ChangefeedDdlFields)
   /** The owner postponed the schema change, because TiDB is still building an index on its table. */
-  | ({ kind: 'ddl.postponed'; process: ProcessId } & CarriedJob)
+  | ({ kind: 'ddl.postponed'; process: ProcessId } & ChangefeedDdlFields)
   /** The target database `process` queued the schema change behind an index build on its table. */
-  | ({ kind: 'ddl.queued'; process: ProcessId } & CarriedJob)
+  | ({ kind: 'ddl.queued'; process: ProcessId } & ChangefeedDdlFields)
   /** The schema change failed downstream. The owner rebuilds its DDL sink and sends the change again. */
-  | ({ kind: 'ddl.failed'; error: SinkError } & CarriedJob)
+  | ({ kind: 'ddl.failed'; error: SinkError } & ChangefeedDdlFields)
   /** The schema change reached the target `process`. If `error` is set, it had no effect there, for a reason that a sink ignores. */
-  | ({ kind: 'ddl.applied'; process: ProcessId; error: string | null } & CarriedJob)
+  | ({ kind: 'ddl.applied'; process: ProcessId; error: string | null } & ChangefeedDdlFields)
   /** The owner has finished with the schema change. `waited` is false if the target is still building the index. */
-  | ({ kind: 'ddl.finished'; waited: boolean } & CarriedJob);
+  | ({ kind: 'ddl.finished'; waited: boolean } & ChangefeedDdlFields);

@@ -1,8 +1,8 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
 import type { CancelStatement, OperatorStatement, RecoveryStatement } from '../words/operators.ts';
-import type { RestStatement } from '../words/rests.ts';
-import type { NoTimestamp, StepDown } from '../words/servers.ts';
+import type { PdIdleReason } from '../words/rests.ts';
+import type { NoTimestampReason, StepDownReason } from '../words/servers.ts';
 
 /** Trace events of PD and timestamps: the TSO, operators, GC safe points, and the stores' causal timestamp providers. */
 export type PdEvent =
@@ -15,7 +15,7 @@ export type PdEvent =
   | { kind: 'tso.window-saved'; pd: ProcessId; cluster: ClusterName; savedMs: number; revision: number }
   /** A PD member won the election: it holds the leader key, which it created at this etcd revision. It does not serve yet. */
   | { kind: 'pd.elected'; pd: ProcessId; cluster: ClusterName; revision: number }
-  | { kind: 'pd.stepped-down'; pd: ProcessId; cluster: ClusterName; reason: StepDown }
+  | { kind: 'pd.stepped-down'; pd: ProcessId; cluster: ClusterName; reason: StepDownReason }
   | {
       kind: 'pd.operator-created';
       pd: ProcessId;
@@ -43,7 +43,7 @@ export type PdEvent =
   /** A step of PD's unsafe recovery. The first event has `named`, the stores that are given up. */
   | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement; named?: readonly StoreId[] }
   /** One of PD's schedulers or checkers is idle, for a different reason than before. */
-  | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: RestStatement }
+  | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: PdIdleReason }
   /**
    * A service asked PD to keep all versions above `ts` from GC; refused if some may be gone already. `min` is the lowest safe point of all
    * services.
@@ -72,7 +72,7 @@ export type PdEvent =
     }
   /** The store's causal provider discarded its cache and got a fresh batch (R-FLUSH-LEADER / R-FLUSH-MERGE). */
   | { kind: 'ts.flushed'; store: StoreId; ts: Ts }
-  | { kind: 'ts.flush-failed'; store: StoreId; reason: NoTimestamp }
+  | { kind: 'ts.flush-failed'; store: StoreId; reason: NoTimestampReason }
   /**
    * With hybrid clocks (generation `hlc`): a leader took office or absorbed a Region. `maxTs` is its Region-Max-TS, and `clock` the store's
    * next timestamp afterwards.

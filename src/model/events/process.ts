@@ -3,7 +3,7 @@ import type { ProcessId } from '../ids.ts';
 import type { ActionStatement } from '../actions/index.ts';
 import type { FaultStatement } from '../words/faults.ts';
 import type { RefusalStatement } from '../words/refusals.ts';
-import type { Loss } from '../words/servers.ts';
+import type { MessageLossReason } from '../words/servers.ts';
 
 /** Trace events of processes, network links, faults and commands. */
 export type ProcessEvent =
@@ -12,7 +12,7 @@ export type ProcessEvent =
   | { kind: 'process.crashed'; process: ProcessId; panic?: string }
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
-  | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: Loss }
+  | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: MessageLossReason }
   /** A message is held up in the network. It arrives after `net.resumed`, or is dropped when its connection ends. */
   | { kind: 'net.waiting'; from: ProcessId; to: ProcessId; message: string }
   | { kind: 'net.resumed'; from: ProcessId; to: ProcessId; messages: number }

@@ -1,5 +1,5 @@
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
-import type { Refusal, RoundKind } from '../waits.ts';
+import type { VoterRefusalReason, QuorumRoundKind } from '../waits.ts';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -56,12 +56,12 @@ export type RaftEvent =
    */
   | {
       kind: 'quorum.answered';
-      what: Exclude<RoundKind, 'commit'>;
+      what: Exclude<QuorumRoundKind, 'commit'>;
       region: RegionId;
       asker: StoreId;
       store: StoreId;
       term: number;
-      reason: Refusal | null;
+      reason: VoterRefusalReason | null;
       other: number;
     }
   /**

@@ -1,6 +1,6 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import type { Answer, Failure } from '../words/clients.ts';
+import type { ConsoleAnswer, Failure } from '../words/clients.ts';
 
 export type ClientOp = 'put' | 'get' | 'delete' | 'cas';
 
@@ -76,7 +76,7 @@ export type RawEvent =
       error: Failure;
     }
   /** The answer that the console shows for a typed operation. Traced after the event that ends the operation. */
-  | { kind: 'client.answered'; client: ProcessId; request: number; typed: string; answer: Answer }
+  | { kind: 'client.answered'; client: ProcessId; request: number; typed: string; answer: ConsoleAnswer }
   /** A retry after a Region error; part of the same request. */
   | { kind: 'client.retried'; client: ProcessId; request: number; error: Failure; attempt: number }
   /** Every operation of the workload ended; `ts` is a TSO taken afterwards. */

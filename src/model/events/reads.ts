@@ -1,5 +1,5 @@
 import type { ProcessId, RegionId, StoreId } from '../ids.ts';
-import type { ReadWay } from '../reads.ts';
+import type { ReadMethod } from '../reads.ts';
 import type { Ts } from '../ts.ts';
 
 /** Trace events of reads across zones. They occur only in a run with a `reads` workload. */
@@ -11,7 +11,7 @@ export type ReadEvent =
       store: StoreId;
       region: RegionId;
       key: string;
-      way: ReadWay;
+      way: ReadMethod;
       readTs: Ts;
       /** True if the reader asked for a stale read, however it was served. */
       isOfPast: boolean;

@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../ids.ts';
-import type { ClaimingWay, RecoveryPhase, ToolName } from '../recovery.ts';
+import type { PointInTimeMethod, RecoveryPhase, RecoveryToolName } from '../recovery.ts';
 import type { Ts } from '../ts.ts';
 import type { ToolError } from '../words/tools.ts';
 
@@ -14,13 +14,19 @@ export type RecoveryEvent =
   /** What `cdc redo meta` prints. */
   | { kind: 'redo.meta-read'; checkpoint: Ts; resolved: Ts }
   /** A recovery began. It claims to restore the changefeed's keys downstream to their upstream state at `claimedTs`. */
-  | { kind: 'recovery.began'; process: ProcessId; way: ClaimingWay; changefeed: ChangefeedId; claimedTs: Ts }
+  | {
+      kind: 'recovery.began';
+      process: ProcessId;
+      way: PointInTimeMethod;
+      changefeed: ChangefeedId;
+      claimedTs: Ts;
+    }
   | { kind: 'recovery.phase'; process: ProcessId; phase: RecoveryPhase; keys: number }
   /** A recovery tool refused to run, and wrote nothing. */
-  | { kind: 'recovery.refused'; process: ProcessId; way: ToolName; reason: ToolError }
+  | { kind: 'recovery.refused'; process: ProcessId; way: RecoveryToolName; reason: ToolError }
   /** A recovery tool failed, and may have written something. */
-  | { kind: 'recovery.failed'; process: ProcessId; way: ToolName; reason: ToolError }
-  | { kind: 'recovery.ended'; process: ProcessId; way: ClaimingWay; claimedTs: Ts }
+  | { kind: 'recovery.failed'; process: ProcessId; way: RecoveryToolName; reason: ToolError }
+  | { kind: 'recovery.ended'; process: ProcessId; way: PointInTimeMethod; claimedTs: Ts }
   /** Replication was reversed: the downstream cluster is now the source, and this changefeed writes to the former upstream. */
   | { kind: 'recovery.reversed'; changefeed: ChangefeedId }
   /** The application committed its first transaction in the downstream cluster. */

@@ -1,5 +1,5 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
-import type { PeerGone } from '../words/servers.ts';
+import type { PeerGoneReason } from '../words/servers.ts';
 import type { REGION_CHANGES } from './raft.ts';
 
 export type RegionChange =
@@ -42,7 +42,7 @@ export type RegionEvent =
       index: number;
     }
   /** This store no longer has a peer of the Region. */
-  | { kind: 'region.destroyed'; region: RegionId; store: StoreId; reason: PeerGone }
+  | { kind: 'region.destroyed'; region: RegionId; store: StoreId; reason: PeerGoneReason }
   | { kind: 'region.split-proposed'; region: RegionId; store: StoreId; splitKey: string; newRegion: RegionId }
   | { kind: 'region.merge-prepared'; region: RegionId; store: StoreId; target: RegionId; index: number }
   | {

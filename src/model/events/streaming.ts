@@ -1,5 +1,12 @@
 import type { ProcessId } from '../ids.ts';
-import type { Epoch, Policy, Position, RestartCause, Scope, ViewName } from '../streaming/spec.ts';
+import type {
+  Epoch,
+  QueryPolicy,
+  FeedPosition,
+  RestartCause,
+  CommitScope,
+  ViewName,
+} from '../streaming/spec.ts';
 import type { Ts } from '../ts.ts';
 import type { SqlOutcome } from '../words/streaming.ts';
 
@@ -11,7 +18,7 @@ export type StreamEvent =
   | {
       kind: 'stream.configured';
       stream: string;
-      scope: Scope;
+      scope: CommitScope;
       isolation: boolean;
       intervalUs: number;
       frequency: number;
@@ -47,7 +54,7 @@ export type StreamEvent =
       kind: 'stream.committed';
       epoch: Epoch;
       prev: Epoch;
-      position: Position;
+      position: FeedPosition;
       rows: number;
       digest: number;
     } & OfView)
@@ -67,7 +74,7 @@ export type StreamEvent =
   | ({
       kind: 'stream.read';
       text: string;
-      policy: Policy;
+      policy: QueryPolicy;
       version: number;
       epochs: readonly Epoch[];
       rows: number;

@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
 import type { CommitProtocol, TxnMode } from '../txn.ts';
-import type { Failure, Purpose } from '../words/clients.ts';
+import type { Failure, TxnPurpose } from '../words/clients.ts';
 
 /** The position in the Raft log at which a transaction's command was proposed. `request` is the sender's request id. */
 type TxnProposal = {
@@ -21,7 +21,7 @@ export type StatementKind = 'begin' | 'update' | 'commit' | 'rollback';
 /** Trace events of transactions, as their clients and the stores saw them. */
 export type TxnEvent =
   /** A client began a transaction, whose purpose is `says`. Without `mode` it is optimistic. */
-  | { kind: 'txn.begun'; client: ProcessId; request: number; startTs: Ts; says: Purpose; mode?: TxnMode }
+  | { kind: 'txn.begun'; client: ProcessId; request: number; startTs: Ts; says: TxnPurpose; mode?: TxnMode }
   /** The application asks a named transaction for its next statement. The client answers with `client.answered`. */
   | { kind: 'txn.statement'; client: ProcessId; request: number; txn: string; statement: StatementKind }
   /** A transaction locked these keys, and read them as of `forUpdateTs`. */

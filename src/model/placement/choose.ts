@@ -57,7 +57,7 @@ export function storesToImprove<R extends Replica, S extends Labelled>(
 }
 
 /** A replica that a placement rule asks for, and its store; null if no store is available. */
-export interface Placed<S> {
+export interface PlacedReplica<S> {
   readonly rule: PlacementRule;
   readonly store: S | null;
 }
@@ -69,7 +69,7 @@ export interface Placed<S> {
 export function placeRegion<S extends Labelled>(
   rules: readonly PlacementRule[],
   stores: readonly S[],
-): readonly Placed<S>[] {
+): readonly PlacedReplica<S>[] {
   const slots = rules.flatMap((rule) =>
     Array.from({ length: rule.count }, () => ({ rule, store: null as S | null })),
   );

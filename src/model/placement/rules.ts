@@ -141,7 +141,7 @@ export function ruleBoundsIn(list: RuleList, range: KeyRange): string[] {
 }
 
 /** How many replicas the rules ask for. */
-export function replicasOf(rules: readonly PlacementRule[]): number {
+export function replicaCountOf(rules: readonly PlacementRule[]): number {
   return rules.reduce((sum, { count }) => sum + count, 0);
 }
 

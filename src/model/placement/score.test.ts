@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { regionScore, type Scored, type ScoreSettings } from './score.ts';
+import { regionScore, type ScoredStore, type ScoreSettings } from './score.ts';
 
 const GIB = 1_024;
 const TIB = 1_024 * GIB;
@@ -7,7 +7,7 @@ const V2: ScoreSettings = { scoreFormula: 'v2', lowSpaceRatio: 0.8, highSpaceRat
 const V1: ScoreSettings = { ...V2, scoreFormula: 'v1' };
 
 /** A store of 1,000 GiB whose files take half of what PD counts. */
-const holding = (usedGib: number, weight = 1): Scored => ({
+const holding = (usedGib: number, weight = 1): ScoredStore => ({
   regionMib: 2 * usedGib * GIB,
   weight,
   disk: { capacityMib: 1_000 * GIB, availableMib: (1_000 - usedGib) * GIB, usedMib: usedGib * GIB },

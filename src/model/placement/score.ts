@@ -8,7 +8,7 @@ export interface Disk {
   readonly usedMib: number;
 }
 
-export interface Scored {
+export interface ScoredStore {
   /** `region_size`: the size of the store's replicas as PD counts them, before compression. */
   readonly regionMib: number;
   /** PD's `region_weight` of the store. */
@@ -33,7 +33,7 @@ const WEIGHT_MIN = 1e-6;
  * `deltaMib` gives the score with that much data added or removed.
  */
 export function regionScore(
-  { regionMib, weight, disk }: Scored,
+  { regionMib, weight, disk }: ScoredStore,
   settings: ScoreSettings,
   deltaMib = 0,
 ): number {

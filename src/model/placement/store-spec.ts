@@ -20,7 +20,7 @@ export interface StoreLimits {
   readonly removePeer?: number;
 }
 
-export function diskWith({ capacityMib, otherMib = 0, ratio = 1 }: DiskSpec, regionMib: number): Disk {
+export function diskUsageOf({ capacityMib, otherMib = 0, ratio = 1 }: DiskSpec, regionMib: number): Disk {
   const usedMib = regionMib * ratio;
   return { capacityMib, usedMib, availableMib: Math.max(0, capacityMib - otherMib - usedMib) };
 }

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { count, flag, oneOf, rhythm } from './setting.ts';
+import { count, flag, oneOf, interval } from './setting.ts';
 
 /** How a store gets the timestamps of raw writes. */
 export const CAUSAL_TS = {
@@ -12,7 +12,7 @@ export const CAUSAL_TS = {
   /** With `batch-tso`: whether a store caches timestamps. Without a cache each raw write asks PD, which is what the design avoids. */
   cache: flag(true),
   /** With `hlc`: how often a store takes over the physical part of a timestamp from PD. As proposed in rfcs#86. */
-  hlcRefreshUs: rhythm(500 * US_PER_MS),
+  hlcRefreshUs: interval(500 * US_PER_MS),
   /**
    * With `batch-tso`: when a store flushes its cache for a Region that it comes to lead, and whether writes wait.
    * `leader-gated`: once elected, and writes are refused until the flush is done (the final design, since tikv#13520).
@@ -24,9 +24,9 @@ export const CAUSAL_TS = {
    * How often a store asks PD for a new batch of timestamps. TiKV: `causal-ts.renew-interval`. Fast timers leave it alone: ten
    * times as many requests would bury everything else in the page.
    */
-  renewUs: rhythm(100 * US_PER_MS),
+  renewUs: interval(100 * US_PER_MS),
   /** For how long the cached timestamps should last at the current rate of writes. TiKV: `causal-ts.alloc-ahead-buffer`. */
-  allocAheadUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
+  allocAheadUs: interval(3 * US_PER_S, 300 * US_PER_MS),
   /** The fewest timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-min-size`. */
   batchMin: count(100),
   /** The most timestamps that a store asks for at once. TiKV: `causal-ts.renew-batch-max-size`. */

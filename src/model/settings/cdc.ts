@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, MIB, oneOf, rhythm, time } from './setting.ts';
+import { bytes, count, MIB, oneOf, interval, time } from './setting.ts';
 
 export const RAW_RESOLVED_TS = ['memory-lock', 'lock-free'] as const;
 export type RawResolvedTs = (typeof RAW_RESOLVED_TS)[number];
@@ -10,12 +10,12 @@ export const CDC = {
    * How often a store advances the resolved ts of its captured Regions. TiKV: `cdc.min-ts-interval`. The fast value is the
    * default of TiKV 6.5.0, and of that release only (tikv#12839).
    */
-  minTsIntervalUs: rhythm(1 * US_PER_S, 200 * US_PER_MS),
+  minTsIntervalUs: interval(1 * US_PER_S, 200 * US_PER_MS),
   /**
    * How long a store waits for a quorum to confirm that it still leads, before it gives up that round. TiKV: the timeout of
    * `CheckLeader`.
    */
-  checkLeaderTimeoutUs: rhythm(5 * US_PER_S, 500 * US_PER_MS),
+  checkLeaderTimeoutUs: interval(5 * US_PER_S, 500 * US_PER_MS),
   /** Incremental scans that a store runs at once. TiKV: `cdc.incremental-scan-concurrency`. */
   scanConcurrency: count(6),
   /** How fast all incremental scans of a store may read together. TiKV: `cdc.incremental-scan-speed-limit`. */

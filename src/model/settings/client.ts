@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { rhythm, whole } from './setting.ts';
+import { interval, wholeSetting } from './setting.ts';
 
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
@@ -7,18 +7,18 @@ export const CLIENT = {
    * How long a client waits for the answer to a request, and at most 3 s for PD's. client-go: `ReadTimeoutShort`, in
    * client-go: internal/client/client.go.
    */
-  rpcTimeoutUs: rhythm(30 * US_PER_S, 1 * US_PER_S),
+  rpcTimeoutUs: interval(30 * US_PER_S, 1 * US_PER_S),
   /**
    * The first wait after a Region error. Later waits grow without jitter. client-go: the backoffs `regionMiss` and
    * `regionScheduling`.
    */
-  backoffBaseUs: rhythm(2 * US_PER_MS),
+  backoffBaseUs: interval(2 * US_PER_MS),
   /** The longest wait after a Region error. client-go: the cap of `regionMiss` and `regionScheduling`. */
-  backoffCapUs: rhythm(500 * US_PER_MS, 200 * US_PER_MS),
+  backoffCapUs: interval(500 * US_PER_MS, 200 * US_PER_MS),
   /**
    * Divides the waits after other errors than Region errors. In client-go they are 2 to 10 s for a busy store, and 100 ms to 2
    * s for a broken call. It also divides the second between probes of an unreachable store, and the 10 min after which a route
    * with such a store expires.
    */
-  backoffRate: whole(1, 1_000, 1, 10),
+  backoffRate: wholeSetting(1, 1_000, 1, 10),
 };

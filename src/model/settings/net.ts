@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, rhythm, time, whole } from './setting.ts';
+import { bytes, interval, time, wholeSetting } from './setting.ts';
 
 /** The network between all processes. */
 export const NET = {
@@ -27,19 +27,19 @@ export const NET = {
    * has waited for 3/13 of this. TiKV: `server.grpc-keepalive-time` (10 s) plus `grpc-keepalive-timeout` (3 s), in
    * tikv: src/server/config.rs.
    */
-  keepaliveTimeoutUs: rhythm(13 * US_PER_S, 1_300 * US_PER_MS),
+  keepaliveTimeoutUs: interval(13 * US_PER_S, 1_300 * US_PER_MS),
   /**
    * How long the handshake of a new connection may take, unless a capture opens it. client-go: `dialTimeout`, in
    * client-go: internal/client/client.go. A store waits as long (tikv: src/server/raft_client.rs).
    */
-  connectTimeoutUs: rhythm(5 * US_PER_S, 500 * US_PER_MS),
+  connectTimeoutUs: interval(5 * US_PER_S, 500 * US_PER_MS),
   /** How long a capture's handshake may take. TiCDC: `MinConnectTimeout`, in tiflow: cdc/kv/sharedconn/conn_and_client.go. */
-  captureConnectTimeoutUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
+  captureConnectTimeoutUs: interval(3 * US_PER_S, 300 * US_PER_MS),
   /** How often a handshake is tried across a cut link. Modelled: TCP's first retransmission timeout, without its backoff. */
-  connectRetryUs: rhythm(US_PER_S, 100 * US_PER_MS),
+  connectRetryUs: interval(US_PER_S, 100 * US_PER_MS),
   /**
    * How many messages may wait on one connection, behind a cut or for the handshake. One more loses them all and breaks the
    * connection, so with 0 even the shortest cut does. Modelled: it stands for the buffers of a sender and its socket.
    */
-  backlogMessages: whole(0, 65_536, 8_192),
+  backlogMessages: wholeSetting(0, 65_536, 8_192),
 };

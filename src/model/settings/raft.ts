@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, flag, MIB, rhythm, ticks, time, whole } from './setting.ts';
+import { bytes, count, flag, MIB, interval, ticks, time, wholeSetting } from './setting.ts';
 
 /** The Raft group of each Region, in TiKV. */
 export const RAFT = {
   /** The length of one Raft tick, the unit of `heartbeatTicks` and `electionTicks`. TiKV: `raftstore.raft-base-tick-interval`. */
-  tickUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
+  tickUs: interval(1 * US_PER_S, 100 * US_PER_MS),
   /** Ticks between a leader's heartbeats. TiKV: `raftstore.raft-heartbeat-ticks`. */
   heartbeatTicks: ticks(2),
   /**
@@ -28,7 +28,7 @@ export const RAFT = {
   /** Entries that all peers must have before the log is compacted. TiKV: `raftstore.raft-log-gc-threshold`. */
   logGcThreshold: count(50),
   /** How often a leader checks whether its log can be compacted. TiKV: `raftstore.raft-log-gc-tick-interval`. */
-  logGcTickUs: rhythm(3 * US_PER_S, 300 * US_PER_MS),
+  logGcTickUs: interval(3 * US_PER_S, 300 * US_PER_MS),
   /**
    * The most entries that are kept for a peer that lags; beyond that it needs a snapshot. TiKV:
    * `raftstore.raft-log-gc-count-limit`, three quarters of `coprocessor.region-split-size` in entries of 1 KiB.
@@ -43,7 +43,7 @@ export const RAFT = {
    * Entries that a leader may apply when a quorum has them on disk and its own disk does not yet. TiKV:
    * `raftstore.max-apply-unpersisted-log-limit`.
    */
-  maxApplyUnpersisted: whole(0, 1_000_000, 1_024),
+  maxApplyUnpersisted: wholeSetting(0, 1_000_000, 1_024),
   /** Entries that a follower may lag behind and still be handed the leadership. TiKV: `raftstore.leader-transfer-max-log-lag`. */
   leaderTransferMaxLogLag: count(128),
   /** Has no effect, as in TiKV: nothing has read `raftstore.raft-reject-transfer-leader-duration` since tikv#6539. */

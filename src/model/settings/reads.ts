@@ -1,16 +1,16 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { rhythm } from './setting.ts';
+import { interval } from './setting.ts';
 
 /** Follower reads and stale reads. These settings matter only in a document with a `reads` workload. */
 export const READS = {
   /** How often a store advances the safe ts of the Regions that it leads. TiKV: `resolved-ts.advance-ts-interval`. */
-  advanceTsIntervalUs: rhythm(20 * US_PER_S, 500 * US_PER_MS),
+  advanceTsIntervalUs: interval(20 * US_PER_S, 500 * US_PER_MS),
   /**
    * How often a reader asks PD for a timestamp, the lowest safe ts and the safe point of garbage collection. client-go asks for
    * the first two at this interval. Stores report their safe ts twice as often (TiKV:
    * `raftstore.pd-report-min-resolved-ts-interval`).
    */
-  pollUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
+  pollUs: interval(2 * US_PER_S, 200 * US_PER_MS),
   /** How much later than readers the stores hear of a new safe point. client-go: `GcSafePointCacheInterval`. */
-  gcNoticeUs: rhythm(100 * US_PER_S, 10 * US_PER_S),
+  gcNoticeUs: interval(100 * US_PER_S, 10 * US_PER_S),
 };

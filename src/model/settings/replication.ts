@@ -1,5 +1,5 @@
 import { US_PER_S } from '../time.ts';
-import { flag, oneOf, rhythm, time, whole } from './setting.ts';
+import { flag, oneOf, interval, time, wholeSetting } from './setting.ts';
 
 /**
  * How a Region's log travels between zones (docs/protocols/follower-replication.md). TiKV has only the mode `leader`. The
@@ -62,9 +62,9 @@ export const REPLICATION = {
    * How often a store asks PD for the zone labels of all stores, if the mode needs them. As TiKV's address resolver does:
    * `STORE_ADDRESS_REFRESH_SECONDS` (tikv: src/server/resolve.rs).
    */
-  zoneRefreshUs: rhythm(60 * US_PER_S, 1 * US_PER_S),
+  zoneRefreshUs: interval(60 * US_PER_S, 1 * US_PER_S),
   /**
    * What a cloud provider bills for a gigabyte between zones, in US cents. The default is 1 on the way out and 1 on the way in.
    */
-  centsPerGb: whole(0, 1_000, 2),
+  centsPerGb: wholeSetting(0, 1_000, 2),
 };

@@ -30,27 +30,27 @@ export const time = (real: number, watchable = real): Setting<number> => ({
 });
 
 /** Declares an interval setting of at least 1 ms. A shorter interval would flood the event queue and starve everything else. */
-export const rhythm = (real: number, watchable = real): Setting<number> => ({
+export const interval = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: 3_600 * US_PER_S }, real, watchable },
 });
 
 /** Declares a duration setting with a maximum, above which the real system refuses to start. */
-export const upTo = (max: number, real: number, watchable = real): Setting<number> => ({
+export const durationUpTo = (max: number, real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max }, real, watchable },
 });
 
 /** Declares a duration setting that may be longer than a run: real stores wait hours for a lost leader. */
-export const long = (real: number, watchable = real): Setting<number> => ({
+export const longDuration = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: DAY_US }, real, watchable },
 });
 
-export const whole = (min: number, max: number, real: number, watchable = real): Setting<number> => ({
+export const wholeSetting = (min: number, max: number, real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'whole', min, max }, real, watchable },
 });
 
-export const ticks = (real: number, watchable = real) => whole(1, 1_000, real, watchable);
-export const count = (real: number, watchable = real) => whole(1, 1_000_000, real, watchable);
-export const bytes = (real: number, watchable = real) => whole(1, TIB, real, watchable);
+export const ticks = (real: number, watchable = real) => wholeSetting(1, 1_000, real, watchable);
+export const count = (real: number, watchable = real) => wholeSetting(1, 1_000_000, real, watchable);
+export const bytes = (real: number, watchable = real) => wholeSetting(1, TIB, real, watchable);
 
 export const flag = (real: boolean, watchable = real): Setting<boolean> => ({
   ...{ kind: { type: 'flag' }, real, watchable },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { bytes, count, long, MIB, rhythm, time, whole } from './setting.ts';
+import { bytes, count, longDuration, MIB, interval, time, wholeSetting } from './setting.ts';
 
 /** A TiKV store: what its work costs, splits and merges, snapshots, and its reports to PD. */
 export const STORE = {
@@ -32,21 +32,21 @@ export const STORE = {
    */
   observeEntryUs: time(2),
   /** How often a store checks whether a merge that has begun can continue. TiKV: `raftstore.merge-check-tick-interval`. */
-  mergeCheckTickUs: rhythm(2 * US_PER_S, 200 * US_PER_MS),
+  mergeCheckTickUs: interval(2 * US_PER_S, 200 * US_PER_MS),
   /** Entries that the slowest replica may lag behind for its Region to begin a merge. TiKV: `raftstore.merge-max-log-gap`. */
   mergeMaxLogGap: count(10),
   /**
    * How often a peer without a leader checks whether it still belongs to its Region. TiKV:
    * `raftstore.peer-stale-state-check-interval`.
    */
-  peerStaleCheckUs: rhythm(300 * US_PER_S, 1 * US_PER_S),
+  peerStaleCheckUs: interval(300 * US_PER_S, 1 * US_PER_S),
   /**
    * After this long without a leader, a voter asks the other peers whether it still belongs. TiKV:
    * `raftstore.abnormal-leader-missing-duration`.
    */
-  abnormalLeaderMissingUs: long(600 * US_PER_S, 3 * US_PER_S),
+  abnormalLeaderMissingUs: longDuration(600 * US_PER_S, 3 * US_PER_S),
   /** After this long without a leader, a voter or a learner asks PD whether it still belongs. TiKV: `raftstore.max-leader-missing-duration`. */
-  maxLeaderMissingUs: long(7_200 * US_PER_S, 10 * US_PER_S),
+  maxLeaderMissingUs: longDuration(7_200 * US_PER_S, 10 * US_PER_S),
   /** How fast snapshots are made and sent. TiKV: `server.snap-io-max-bytes-per-sec` (tikv: src/server/config.rs). */
   snapshotBytesPerS: bytes(100 * MIB),
   /**
@@ -55,21 +55,21 @@ export const STORE = {
    */
   loadSplitQps: count(3_000),
   /** The length of one window in which a Region's load is sampled. */
-  loadSplitWindowUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
+  loadSplitWindowUs: interval(1 * US_PER_S, 100 * US_PER_MS),
   /**
    * How often a leader reports its Region to PD. It also reports each change at once. TiKV:
    * `raftstore.pd-heartbeat-tick-interval`.
    */
-  regionHeartbeatUs: rhythm(60 * US_PER_S, 6 * US_PER_S),
+  regionHeartbeatUs: interval(60 * US_PER_S, 6 * US_PER_S),
   /** How often a store reports to PD. TiKV: `raftstore.pd-store-heartbeat-tick-interval`. */
-  storeHeartbeatUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
+  storeHeartbeatUs: interval(10 * US_PER_S, 1 * US_PER_S),
   /** A disk write that takes longer than this raises the store's slow score. TiKV: `raftstore.inspect-interval`. */
   slowWriteUs: time(100 * US_PER_MS),
   /** The size above which a Region asks for a split; 0: no splits by size. TiKV: `coprocessor.region-split-size`. */
-  regionSplitBytes: whole(0, 1_099_511_627_776, 256 * MIB),
+  regionSplitBytes: wholeSetting(0, 1_099_511_627_776, 256 * MIB),
   /**
    * How often a store asks PD for the safe point of garbage collection. TiKV: `POLL_SAFE_POINT_INTERVAL`
    * (tikv: src/server/gc_worker/gc_manager.rs).
    */
-  gcPollUs: rhythm(10 * US_PER_S),
+  gcPollUs: interval(10 * US_PER_S),
 };

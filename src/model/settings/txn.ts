@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { oneOf, rhythm } from './setting.ts';
+import { oneOf, interval } from './setting.ts';
 
 /** Settings of pessimistic transactions. Optimistic ones use none of them. */
 export const TXN = {
@@ -9,9 +9,9 @@ export const TXN = {
    */
   pessimisticLocks: oneOf(['memory', 'pipelined', 'sync'], 'memory'),
   /** How long a pessimistic transaction's locks outlive its last sign of life. It sends a heartbeat at half of this. client-go: `ManagedLockTTL`. */
-  managedTtlUs: rhythm(20 * US_PER_S, 2 * US_PER_S),
+  managedTtlUs: interval(20 * US_PER_S, 2 * US_PER_S),
   /** How long a request waits for a lock at the store, before its client checks on the holder. TiKV: `wait-for-lock-timeout`. */
-  lockWaitUs: rhythm(1 * US_PER_S, 100 * US_PER_MS),
+  lockWaitUs: interval(1 * US_PER_S, 100 * US_PER_MS),
   /** How long a statement waits for locks in all. TiDB: `innodb_lock_wait_timeout`. */
-  lockWaitTimeoutUs: rhythm(50 * US_PER_S, 5 * US_PER_S),
+  lockWaitTimeoutUs: interval(50 * US_PER_S, 5 * US_PER_S),
 };

@@ -1,11 +1,11 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { qualified } from '../catalogue.ts';
-import { ACCOUNTS, FIRST_COLUMNS } from '../table-row.ts';
+import { qualifiedTableName } from '../catalogue.ts';
+import { ACCOUNTS, INITIAL_COLUMNS } from '../table-row.ts';
 import type { SqlError } from '../words/streaming.ts';
-import { databaseOf, SOURCE, STREAM_LIMITS } from './spec.ts';
+import { databaseOf, FEED_SOURCE_NAME, STREAM_LIMITS } from './spec.ts';
 import type { ViewName, ViewSpec } from './spec.ts';
-import { parseSelect, parseViewName, Rejected, unlessRejected } from './sql.ts';
+import { parseSelect, parseViewName, SqlRejection, catchSqlRejection } from './sql.ts';
 import type { Comparison, Select } from './sql.ts';
 
 interface Column {
@@ -32,7 +32,7 @@ export interface Plan {
   readonly paths: number;
 }
 
-export interface Definition extends ViewSpec {
+export interface ViewDefinition extends ViewSpec {
   readonly plan: Plan;
 }
 
@@ -41,10 +41,10 @@ function tablePlan(source: string): Plan {
   const isAccounts = source === ACCOUNTS.name;
   const columns: readonly Column[] = [
     { name: 'id', type: 'int' },
-    ...(isAccounts ? ACCOUNTS.columns : FIRST_COLUMNS),
+    ...(isAccounts ? ACCOUNTS.columns : INITIAL_COLUMNS),
   ];
   const plan = {
-    inputs: [SOURCE],
+    inputs: [FEED_SOURCE_NAME],
     on: null,
     where: [],
     groupBy: null,
@@ -55,9 +55,11 @@ function tablePlan(source: string): Plan {
 }
 
 /** Returns the upstream table that `feed` or `feed.journal` refers to; null for any other name. */
-export function sourceNamed(view: ViewName): string | null {
-  if (view === SOURCE) return ACCOUNTS.name;
-  return databaseOf(view) === SOURCE ? qualified(view.slice(SOURCE.length + 1)) : null;
+export function upstreamTableNamed(view: ViewName): string | null {
+  if (view === FEED_SOURCE_NAME) return ACCOUNTS.name;
+  return databaseOf(view) === FEED_SOURCE_NAME
+    ? qualifiedTableName(view.slice(FEED_SOURCE_NAME.length + 1))
+    : null;
 }
 
 function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
@@ -65,22 +67,23 @@ function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
 }
 
 /** Validates and plans a new view, given the `others` that exist and the number of compute nodes. */
-export function define(
+export function defineView(
   spec: ViewSpec,
-  others: readonly Definition[],
+  others: readonly ViewDefinition[],
   nodes: number,
-): Result<Definition, SqlError> {
+): Result<ViewDefinition, SqlError> {
   const named = parseViewName(spec.name);
   if (!named.ok) return named;
   const name = named.value;
-  if (name === SOURCE || others.some((other) => other.name === name)) return fail(['sql.exists', name]);
+  if (name === FEED_SOURCE_NAME || others.some((other) => other.name === name))
+    return fail(['sql.exists', name]);
   if (others.length >= STREAM_LIMITS.views) return fail(['sql.views-max', STREAM_LIMITS.views]);
   if (spec.node > nodes) return fail(['sql.no-node', spec.node, nodes]);
   const select = parseSelect(spec.sql, databaseOf(name));
   if (!select.ok) return select;
   const { from, items, on, where, groupBy } = select.value;
   const first = from[0]?.view ?? '';
-  const source = others.some((other) => other.name === first) ? null : sourceNamed(first);
+  const source = others.some((other) => other.name === first) ? null : upstreamTableNamed(first);
   const isTable = source !== null && [items, on, where, groupBy].every((part) => part.length === 0);
   const plan = isTable ? ok(tablePlan(source)) : planOf(select.value, others);
   if (!plan.ok) return plan;
@@ -89,11 +92,11 @@ export function define(
   return twice === undefined ? ok({ ...spec, name, plan: plan.value }) : fail(['sql.column-twice', twice]);
 }
 
-export function planOf(select: Select, views: readonly Definition[]): Result<Plan, SqlError> {
-  return unlessRejected(() => {
+export function planOf(select: Select, views: readonly ViewDefinition[]): Result<Plan, SqlError> {
+  return catchSqlRejection(() => {
     const inputs = select.from.map(({ view, alias }) => ({ alias, ...planNamed(view, views) }));
     const paths = inputs.reduce((sum, input) => sum + input.paths, 0);
-    if (paths > STREAM_LIMITS.paths) throw new Rejected(['sql.paths-max', STREAM_LIMITS.paths]);
+    if (paths > STREAM_LIMITS.paths) throw new SqlRejection(['sql.paths-max', STREAM_LIMITS.paths]);
     const all = inputs
       .flatMap(({ alias, columns }) =>
         columns.map(({ name, type }) => ({ name, type, full: `${alias}.${name}` })),
@@ -102,10 +105,10 @@ export function planOf(select: Select, views: readonly Definition[]): Result<Pla
     const find = (written: string, type?: Column['type']) => {
       const [found, other] = all.filter(({ name, full }) => name === written || full === written);
       if (found === undefined)
-        throw new Rejected(['sql.no-column', written, all.map(({ full }) => full).join(', ')]);
-      if (other !== undefined) throw new Rejected(['sql.ambiguous', written]);
+        throw new SqlRejection(['sql.no-column', written, all.map(({ full }) => full).join(', ')]);
+      if (other !== undefined) throw new SqlRejection(['sql.ambiguous', written]);
       if (type !== undefined && found.type !== type)
-        throw new Rejected(['sql.type', written, found.type, type]);
+        throw new SqlRejection(['sql.type', written, found.type, type]);
       return found;
     };
     const items = select.items.map(({ fn, column, as: name }): Plan['columns'][number] => {
@@ -117,7 +120,7 @@ export function planOf(select: Select, views: readonly Definition[]): Result<Pla
     const aggregates = select.groupBy.length > 0 || items.some(({ fn }) => fn !== 'value');
     const groupBy = aggregates ? select.groupBy.map((column) => find(column).place) : null;
     const loose = columns.find(({ fn, of }) => fn === 'value' && groupBy?.includes(of) === false);
-    if (loose !== undefined) throw new Rejected(['sql.not-grouped', loose.name]);
+    if (loose !== undefined) throw new SqlRejection(['sql.not-grouped', loose.name]);
     const joined = select.on.map((column) => find(column, find(select.on[0] ?? '').type).place);
     return {
       inputs: select.from.map(({ view }) => view),
@@ -131,19 +134,19 @@ export function planOf(select: Select, views: readonly Definition[]): Result<Pla
   });
 }
 
-function planNamed(view: ViewName, views: readonly Definition[]): Plan {
+function planNamed(view: ViewName, views: readonly ViewDefinition[]): Plan {
   const found = views.find(({ name }) => name === view);
   if (found === undefined)
-    throw new Rejected(sourceNamed(view) === null ? noSuchView(view, views) : ['sql.feed']);
+    throw new SqlRejection(upstreamTableNamed(view) === null ? noSuchView(view, views) : ['sql.feed']);
   return found.plan;
 }
 
-export function noSuchView(view: ViewName, views: readonly Definition[]): SqlError {
+export function noSuchView(view: ViewName, views: readonly ViewDefinition[]): SqlError {
   return ['sql.no-view', view, views.map(({ name }) => name).join(', ') || '—'];
 }
 
 function sidesOf(places: readonly number[], leftWidth: number): Plan['on'] {
   const [left, right] = [Math.min(...places), Math.max(...places)];
-  if (left >= leftWidth || right < leftWidth) throw new Rejected(['sql.join-sides']);
+  if (left >= leftWidth || right < leftWidth) throw new SqlRejection(['sql.join-sides']);
   return [left, right - leftWidth];
 }

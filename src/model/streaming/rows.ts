@@ -2,8 +2,17 @@ import type { Cause } from '../cause.ts';
 import type { ProcessHealth } from '../frame.ts';
 import type { ProcessId } from '../ids.ts';
 import type { SimTime } from '../time.ts';
-import type { SqlOutcome, ViewHeld } from '../words/streaming.ts';
-import type { BarrierRpc, Epoch, Policy, RestartCause, Row, Scope, SystemParams, ViewName } from './spec.ts';
+import type { SqlOutcome, ViewHoldReason } from '../words/streaming.ts';
+import type {
+  BarrierRpc,
+  Epoch,
+  QueryPolicy,
+  RestartCause,
+  Row,
+  CommitScope,
+  SystemParams,
+  ViewName,
+} from './spec.ts';
 import type { Cell } from '../table-row.ts';
 
 /** A streaming cluster in a frame. */
@@ -11,7 +20,7 @@ export interface StreamRow {
   readonly id: string;
   readonly params: SystemParams;
   readonly barrierRpc: BarrierRpc;
-  readonly policy: Policy;
+  readonly policy: QueryPolicy;
   readonly processes: readonly { readonly id: ProcessId; readonly health: ProcessHealth }[];
   readonly views: readonly ViewRow[];
   /** The answer to the latest SQL statement. */
@@ -19,11 +28,11 @@ export interface StreamRow {
   /** The statement that the SQL session is executing; '' if it is idle. */
   readonly running: string;
   /** One account's balance at each stage of the pipeline. Only if this is the run's sole streaming cluster. */
-  readonly way: RowWay | null;
+  readonly way: BalanceByStage | null;
 }
 
 /** One account's balance at each stage, from the client's commit in TiKV to what a query of the streaming table reads. */
-export interface RowWay {
+export interface BalanceByStage {
   readonly account: number;
   readonly table: ViewName;
   readonly tikv: Cell;
@@ -53,12 +62,12 @@ export interface ViewRow {
   /** The age of the data that a query of the view would read; null while it can read nothing. */
   readonly ageUs: number | null;
   /** What the view waits for inside its cluster; empty while it is on time. */
-  readonly heldBy: readonly ViewHeld[];
+  readonly heldBy: readonly ViewHoldReason[];
   /** Why the view is late, as in the outcome; absent while it is on time. */
   readonly cause?: Cause;
   readonly logBytes: number;
   readonly logFor: readonly ViewName[];
-  readonly inputs: readonly PipeRow[];
+  readonly inputs: readonly InputQueueRow[];
   /** Up to eight of the view's epochs, oldest first. Views that get the same barriers list the same epochs, as far as their own leave room. */
   readonly epochs: readonly EpochCell[];
 }
@@ -75,7 +84,7 @@ export interface EpochCell {
 }
 
 /** The rows and barriers queued on one input of a view's actor. */
-export interface PipeRow {
+export interface InputQueueRow {
   readonly from: ViewName;
   readonly kind: 'feed' | 'channel' | 'log';
   readonly rows: number;
@@ -97,7 +106,7 @@ export interface SqlAnswer {
 /** A streaming cluster in a report. */
 export interface StreamReport {
   readonly id: string;
-  readonly scope: Scope;
+  readonly scope: CommitScope;
   readonly barrierRpc: BarrierRpc;
   /** The time from the injection of a barrier until the meta node has collected it. */
   readonly barrierMs: { readonly p50: number; readonly p99: number } | null;

@@ -15,18 +15,18 @@ export type Row = readonly Cell[];
  * How far a view has read the changefeed through each input: a watermark if the input is the changefeed, otherwise the position of the
  * input view. Null if it has read nothing of that view.
  */
-export type Position = readonly (Ts | Position | null)[];
+export type FeedPosition = readonly (Ts | FeedPosition | null)[];
 
 /** Which views commit and restart together. */
-export const SCOPES = ['global', 'database', 'connected', 'view'] as const;
-export type Scope = (typeof SCOPES)[number];
+export const COMMIT_SCOPES = ['global', 'database', 'connected', 'view'] as const;
+export type CommitScope = (typeof COMMIT_SCOPES)[number];
 
 /** How the meta node injects and collects barriers: over one long-lived stream to each node, or by two calls for each barrier. */
 export const BARRIER_RPCS = ['stream', 'unary'] as const;
 export type BarrierRpc = (typeof BARRIER_RPCS)[number];
 
 /** How a query chooses its epoch. */
-export const POLICIES = [
+export const QUERY_POLICIES = [
   'global-min',
   'created-min',
   'involved-min',
@@ -34,7 +34,7 @@ export const POLICIES = [
   'monotone',
   'pinned',
 ] as const;
-export type Policy = (typeof POLICIES)[number];
+export type QueryPolicy = (typeof QUERY_POLICIES)[number];
 
 export const RESTART_CAUSES = [
   'actor',
@@ -53,7 +53,7 @@ export type RestartCause = (typeof RESTART_CAUSES)[number];
 /** What `ALTER SYSTEM` changes. */
 export interface SystemParams {
   /** Which views commit and restart together: all, those of one database, those that are connected, or each by itself. */
-  readonly scope: Scope;
+  readonly scope: CommitScope;
   /** Whether a failure restarts only the views of its scope. Otherwise every failure restarts all views. */
   readonly isolation: boolean;
   /** The time between two barriers. RisingWave: `barrier_interval_ms`. */
@@ -150,7 +150,7 @@ export const STREAM_LIMITS = {
 } as const;
 
 /** The name by which a view's SQL refers to the accounts table in the changefeed. Another table is `feed.journal`. */
-export const SOURCE = 'feed';
+export const FEED_SOURCE_NAME = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 
 export function databaseOf(view: ViewName): string {

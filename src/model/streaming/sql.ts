@@ -6,12 +6,12 @@ import {
   databaseOf,
   DEFAULT_DATABASE,
   DEFAULT_VIEW,
-  SOURCE,
-  POLICIES,
-  SCOPES,
+  FEED_SOURCE_NAME,
+  QUERY_POLICIES,
+  COMMIT_SCOPES,
   STREAM_LIMITS,
 } from './spec.ts';
-import type { Epoch, Policy, SystemParams, ViewName, ViewSpec } from './spec.ts';
+import type { Epoch, QueryPolicy, SystemParams, ViewName, ViewSpec } from './spec.ts';
 
 /** The parser for the streaming database's SQL (docs/protocols/streaming.md has the grammar). */
 
@@ -48,7 +48,7 @@ export type SqlStatement =
   | SystemStatement
   | { readonly is: 'select'; readonly select: Select }
   /** Sets the query policy or epoch. An `epoch` of 0 pins the newest one that all views have. */
-  | { readonly is: 'set'; readonly policy: Policy; readonly epoch: Epoch }
+  | { readonly is: 'set'; readonly policy: QueryPolicy; readonly epoch: Epoch }
   | { readonly is: 'jobs' };
 
 export function parseSql(text: string): Result<SqlStatement, SqlError> {
@@ -65,23 +65,23 @@ export function parseViewName(text: string): Result<ViewName, SqlError> {
 }
 
 /** Thrown to abort the parsing or planning of a SQL statement from any depth. */
-export class Rejected extends Error {
+export class SqlRejection extends Error {
   constructor(readonly says: SqlError) {
     super(says[0]);
   }
 }
 
-export function unlessRejected<T>(read: () => T): Result<T, SqlError> {
+export function catchSqlRejection<T>(read: () => T): Result<T, SqlError> {
   try {
     return ok(read());
   } catch (error) {
-    if (error instanceof Rejected) return fail(error.says);
+    if (error instanceof SqlRejection) return fail(error.says);
     throw error;
   }
 }
 
 function parsed<T>(text: string, read: (parser: Parser) => T): Result<T, SqlError> {
-  return unlessRejected(() => {
+  return catchSqlRejection(() => {
     const parser = new Parser(text);
     const value = read(parser);
     parser.end();
@@ -118,7 +118,7 @@ class Parser {
         return { is, params: this.param() };
       case 'set':
         return this.setting(['query_policy', 'query_epoch']) === 'query_policy'
-          ? { is, policy: this.choice(POLICIES), epoch: 0 }
+          ? { is, policy: this.choice(QUERY_POLICIES), epoch: 0 }
           : { is, policy: 'pinned', epoch: this.whole(1, Number.MAX_SAFE_INTEGER) };
       case 'show':
         this.expect('jobs');
@@ -157,7 +157,7 @@ class Parser {
   viewName(database: string): ViewName {
     const first = this.name();
     const [within, name] = this.take('.') ? [first, this.name()] : [database, first];
-    return within === DEFAULT_DATABASE || name === SOURCE ? name : `${within}.${name}`;
+    return within === DEFAULT_DATABASE || name === FEED_SOURCE_NAME ? name : `${within}.${name}`;
   }
 
   end(): void {
@@ -208,7 +208,7 @@ class Parser {
       case 'per_database_isolation':
         return { isolation: ['on', 'true'].includes(this.choice(['on', 'off', 'true', 'false'])) };
       case 'scope':
-        return { scope: this.choice(SCOPES) };
+        return { scope: this.choice(COMMIT_SCOPES) };
     }
   }
 
@@ -292,7 +292,7 @@ class Parser {
   }
 
   private reject(expected: string): never {
-    throw new Rejected([
+    throw new SqlRejection([
       'sql.syntax',
       this.offset + 1,
       expected,

@@ -8,7 +8,7 @@ type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
  * Returns the views that commands have directly affected by `at`: slowed, failed, or on a stopped node. These are late under any design, so
  * designs are compared by the other views. A stopped node that has all views is not counted.
  */
-export function troubledViews<V extends PlacedView>(
+export function viewsHitByCommands<V extends PlacedView>(
   views: readonly V[],
   commands: readonly (Action & { readonly at: SimTime })[],
   at: SimTime,

@@ -1,22 +1,22 @@
 /** Formats counts, durations and sizes for English sentences. */
 
-export function grouped(count: number): string {
+export function formatCount(count: number): string {
   return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
 }
 
-export function counted(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+export function countWithNoun(count: number, noun: string): string {
+  return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
 /** Spells a count below ten as a word, and formats a larger one in digits. */
-export function spelled(count: number): string {
-  return SMALL[count] ?? grouped(count);
+export function spellCount(count: number): string {
+  return SMALL[count] ?? formatCount(count);
 }
 
 /** Formats a duration in ms for a sentence: `4.3 ms`, `86 ms`, `0.5 s`, `9.9 s`, `60 s`, `59 min`. */
-export function span(ms: number): string {
+export function formatRoundedMs(ms: number): string {
   if (ms === 0) return '0 s';
   if (ms < 10) return `${ms.toFixed(1)} ms`;
   if (ms < 400) return `${Math.round(ms)} ms`;
@@ -25,11 +25,11 @@ export function span(ms: number): string {
 }
 
 /** Formats a configured staleness without rounding: `200 ms`, `1.5 s`, `5 s`. */
-export function staleness(us: number): string {
+export function formatStaleness(us: number): string {
   return us < 1_000_000 ? `${us / 1_000} ms` : `${us / 1_000_000} s`;
 }
 
 /** Formats bytes as kilobytes: `0.3 kB`, `16 kB`. */
 export function kilobytes(bytes: number): string {
-  return `${bytes < 10_000 ? (bytes / 1_000).toFixed(1) : grouped(Math.round(bytes / 1_000))} kB`;
+  return `${bytes < 10_000 ? (bytes / 1_000).toFixed(1) : formatCount(Math.round(bytes / 1_000))} kB`;
 }

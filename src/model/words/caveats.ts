@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../time.ts';
-import { counted, span } from './amounts.ts';
+import { countWithNoun, formatRoundedMs } from './amounts.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { ToolError } from './tools.ts';
@@ -38,41 +38,41 @@ export type CaveatSentences = {
 export type CaveatStatement = StatementOf<CaveatSentences>;
 
 const lacking = (lost: number, torn: number) =>
-  `downstream lacks ${counted(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
+  `downstream lacks ${countWithNoun(lost, 'acknowledged transaction')}${torn > 0 ? `, and parts of ${torn} more` : ''}`;
 
 export const caveatWords: WordsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => lacking(lost, torn),
   'damage.unrecovered': (lost, torn, why) => `${lacking(lost, torn)}; the recovery gave up: ${why}`,
   'damage.findings': (check, count, first) =>
-    `${check} no longer holds (${counted(count, 'finding')}): ${first}`,
+    `${check} no longer holds (${countWithNoun(count, 'finding')}): ${first}`,
   'damage.left-behind': (count, keys) =>
-    `${counted(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
+    `${countWithNoun(count, 'key')} left behind in the downstream cluster (${keys}): no changefeed will bring the skipped changes`,
   'damage.skipped': (changefeed, changes, count, keys) =>
-    `changefeed ${changefeed} skipped ${counted(changes, 'change')} of ${counted(count, 'key')} (${keys})`,
+    `changefeed ${changefeed} skipped ${countWithNoun(changes, 'change')} of ${countWithNoun(count, 'key')} (${keys})`,
   'damage.ddl-skipped': (changefeed, count, changes) =>
-    `the target of changefeed ${changefeed} never got ${counted(count, 'schema change')} (${changes})`,
+    `the target of changefeed ${changefeed} never got ${countWithNoun(count, 'schema change')} (${changes})`,
   'damage.writes-lost': (writes, count, keys) =>
-    `${counted(writes, 'acknowledged write')} of ${counted(count, 'key')} given up (${keys})`,
+    `${countWithNoun(writes, 'acknowledged write')} of ${countWithNoun(count, 'key')} given up (${keys})`,
   'damage.never-copied': (changefeed, count, keys) =>
-    `the database lacks ${counted(count, 'row')} from before changefeed ${changefeed} began (${keys}), so updates of them changed nothing`,
+    `the database lacks ${countWithNoun(count, 'row')} from before changefeed ${changefeed} began (${keys}), so updates of them changed nothing`,
   'damage.not-carried': (changefeed, changes) =>
-    `changefeed ${changefeed} dropped ${counted(changes, 'change')} of raw keys: its format carries only tables`,
+    `changefeed ${changefeed} dropped ${countWithNoun(changes, 'change')} of raw keys: its format carries only tables`,
   'damage.index-missing': (changefeed, table) =>
     `changefeed ${changefeed} went on without waiting for an index on ${table}, and TiDB does not have it yet`,
   'damage.out-of-range': (changefeed, table, id, changes) =>
-    `changefeed ${changefeed} lost ${table} and ${counted(changes, 'later change')} of it: TRUNCATE gave it the id ${id}, outside the key range; a filter would follow it by name`,
+    `changefeed ${changefeed} lost ${table} and ${countWithNoun(changes, 'later change')} of it: TRUNCATE gave it the id ${id}, outside the key range; a filter would follow it by name`,
   'damage.renamed-out': (changefeed, from, to, changes) =>
-    `changefeed ${changefeed} left out ${counted(changes, 'change')} of ${from} after it was renamed to ${to}, which the filter does not choose`,
+    `changefeed ${changefeed} left out ${countWithNoun(changes, 'change')} of ${from} after it was renamed to ${to}, which the filter does not choose`,
   'damage.taken-in-late': (changefeed, count, keys) =>
-    `changefeed ${changefeed} never copied the last change of ${counted(count, 'row')} (${keys}): its filter took the table in only later`,
+    `changefeed ${changefeed} never copied the last change of ${countWithNoun(count, 'row')} (${keys}): its filter took the table in only later`,
   'damage.name-taken': (changefeed, from, to) =>
     `the database of changefeed ${changefeed} did not rename ${from}, and keeps its old rows: it still has the ${to} that left the filter earlier`,
   'unjudged.unfinished': (changefeed, changes) =>
-    `changefeed ${changefeed} did not get to the last ${counted(changes, 'change')}, so its target was compared only up to its checkpoint`,
+    `changefeed ${changefeed} did not get to the last ${countWithNoun(changes, 'change')}, so its target was compared only up to its checkpoint`,
   'unjudged.memory': (atUs, untilUs) =>
-    `the memory budget stopped the run at ${span(atUs / US_PER_MS)} of ${span(untilUs / US_PER_MS)}`,
+    `the memory budget stopped the run at ${formatRoundedMs(atUs / US_PER_MS)} of ${formatRoundedMs(untilUs / US_PER_MS)}`,
   'unjudged.script': (commands, firstUs) =>
-    `the run stopped before ${counted(commands, 'command')} of its script, due from ${span(firstUs / US_PER_MS)} on`,
+    `the run stopped before ${countWithNoun(commands, 'command')} of its script, due from ${formatRoundedMs(firstUs / US_PER_MS)} on`,
   'unjudged.gave-up': (why) => `the recovery gave up: ${why}`,
   'unjudged.refused': (action, why) => `the command ${action} was refused: ${why}`,
   'unjudged.recovering': 'the recovery did not end',
@@ -82,7 +82,7 @@ export const caveatWords: WordsFor<CaveatSentences> = {
   'unjudged.idle': 'no check has judged anything yet',
   'unjudged.rest': 'the run did not come to rest before its end',
   'unjudged.old-reads': (answers) =>
-    `snapshot-isolation left ${counted(answers, 'answer')} unchecked, older than the versions that it keeps`,
+    `snapshot-isolation left ${countWithNoun(answers, 'answer')} unchecked, older than the versions that it keeps`,
   'unjudged.keys': (answers, count, keys) =>
-    `linearizability gave up on ${counted(count, 'key')} with too many open operations (${keys}), and left ${counted(answers, 'answer')} unchecked`,
+    `linearizability gave up on ${countWithNoun(count, 'key')} with too many open operations (${keys}), and left ${countWithNoun(answers, 'answer')} unchecked`,
 };

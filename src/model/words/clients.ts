@@ -1,9 +1,9 @@
 import type { RegionId, StoreId } from '../ids.ts';
-import type { ReadWay } from '../reads.ts';
+import type { ReadMethod } from '../reads.ts';
 import type { Ts } from '../ts.ts';
 import { formatTs, TS_ZERO } from '../ts.ts';
 import type { CommitProtocol } from '../txn.ts';
-import type { NoTimestamp } from './servers.ts';
+import type { NoTimestampReason } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /** Messages for why a client's operation was retried or given up. Errors of the real system keep their names. */
@@ -53,7 +53,7 @@ type VersionSentences = { 'region.at-version': [region: RegionId, version: numbe
 /** Messages for why a store rejects a request as busy. */
 export type BusySentences = {
   'busy.timestamps-used-up': [];
-  'busy.no-timestamps': [why: NoTimestamp];
+  'busy.no-timestamps': [why: NoTimestampReason];
   'busy.clock-not-set': [];
 };
 
@@ -63,7 +63,7 @@ export type AnswerSentences = {
   'answer.read': [value: string, ts: Ts];
   /** `ts` is when the key was deleted, or the version that has expired; 0 if the key never existed. */
   'answer.not-found': [ts: Ts];
-  'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadWay];
+  'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadMethod];
   'answer.swapped': [ts: Ts];
   'answer.not-swapped': [value: string | null];
   'answer.txn-begun': [startTs: Ts];
@@ -107,8 +107,8 @@ export type VersionStatement = StatementOf<VersionSentences>;
 export type BusyReason = StatementOf<BusySentences>;
 export type Failure = StatementOf<FailureSentences>;
 export type RowStatement = StatementOf<RowSentences>;
-export type Answer = StatementOf<AnswerSentences>;
-export type Purpose = StatementOf<PurposeSentences>;
+export type ConsoleAnswer = StatementOf<AnswerSentences>;
+export type TxnPurpose = StatementOf<PurposeSentences>;
 
 export type ClientSentences = FailureSentences &
   VersionSentences &
@@ -117,14 +117,14 @@ export type ClientSentences = FailureSentences &
   RowSentences &
   PurposeSentences;
 
-export const WAYS: Readonly<Record<ReadWay, string>> = {
+export const READ_METHOD_TEXT: Readonly<Record<ReadMethod, string>> = {
   lease: 'under the leader’s lease',
   readIndex: 'after the leader’s read index',
   follower: 'by a follower read',
   stale: 'by a stale read',
 };
 
-export const PROTOCOLS: Readonly<Record<CommitProtocol, string>> = {
+export const COMMIT_PROTOCOL_TEXT: Readonly<Record<CommitProtocol, string>> = {
   onePc: 'one-phase commit',
   async: 'async commit',
   twoPc: 'two-phase commit',
@@ -194,7 +194,7 @@ export const clientWords: WordsFor<ClientSentences> = {
 
   ...versionWords(String),
   'answer.served': (value, readTs, store, way) =>
-    `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${WAYS[way]}`,
+    `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
   'answer.not-swapped': (value) =>
     `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
@@ -202,7 +202,7 @@ export const clientWords: WordsFor<ClientSentences> = {
   'answer.txn-committed': (commitTs, protocol) =>
     protocol === null
       ? 'ok, nothing to write'
-      : `committed at ${formatTs(commitTs)}, by ${PROTOCOLS[protocol]}`,
+      : `committed at ${formatTs(commitTs)}, by ${COMMIT_PROTOCOL_TEXT[protocol]}`,
   'answer.txn-rolled-back': 'rolled back',
   'answer.txn-failed': (error) => `${error}: the transaction is rolled back`,
   'answer.txn-skipped': (txn) => `skipped: transaction ${txn} has ended`,

@@ -1,13 +1,13 @@
 import type { EventOf, TraceEvent, TraceKind } from '../trace.ts';
-import { isStatement, put, putChain } from './statement.ts';
-import type { AnyStatement, Vocabulary, Worded } from './statement.ts';
+import { isStatement, formatStatement, formatCauseChain } from './statement.ts';
+import type { AnyStatement, MessageTexts, Formatted } from './statement.ts';
 
 /** A trace event as it is printed: its statements are formatted as text, and `says` is renamed to `words`. */
-export type WordedEvent<K extends TraceKind = TraceKind> = {
+export type FormattedEvent<K extends TraceKind = TraceKind> = {
   [E in K]: {
     readonly [
       F in keyof EventOf<E> as F extends 'says' ? 'words' : F
-    ]: EventOf<E>[F] extends readonly AnyStatement[] ? string : Worded<EventOf<E>[F]>;
+    ]: EventOf<E>[F] extends readonly AnyStatement[] ? string : Formatted<EventOf<E>[F]>;
   };
 }[K];
 
@@ -28,13 +28,18 @@ const STATED: Readonly<Record<StatedField, string>> = {
   answer: 'answer',
 };
 
-export function wordedEvent(event: TraceEvent, words: Vocabulary): WordedEvent {
+export function formatEventFields(event: TraceEvent, words: MessageTexts): FormattedEvent {
   const fields = Object.entries(event).map(([name, value]: [string, unknown]) =>
     Array.isArray(value) && isStated(name)
-      ? [STATED[name], isStatement(value) ? put(value, words) : putChain(value as AnyStatement[], words)]
+      ? [
+          STATED[name],
+          isStatement(value)
+            ? formatStatement(value, words)
+            : formatCauseChain(value as AnyStatement[], words),
+        ]
       : [name, value],
   );
-  return Object.fromEntries(fields) as WordedEvent;
+  return Object.fromEntries(fields) as FormattedEvent;
 }
 
 function isStated(name: string): name is StatedField {

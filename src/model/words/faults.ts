@@ -4,14 +4,14 @@ import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /** The directions of a link that a fault affects: `both`, or `one`, from the first end to the other. */
-export type Ways = 'both' | 'one';
+export type LinkDirections = 'both' | 'one';
 
 /** Messages that describe faults. An end of a link is a process, or a zone written as `az:az-1`. */
 export type FaultSentences = {
   'fault.zone-cut-off': [az: ZoneId];
-  'fault.link-cut': [from: string, to: string, ways: Ways];
-  'fault.link-slow': [from: string, to: string, ways: Ways, addUs: number];
-  'fault.link-lossy': [from: string, to: string, ways: Ways, lossPpm: number];
+  'fault.link-cut': [from: string, to: string, ways: LinkDirections];
+  'fault.link-slow': [from: string, to: string, ways: LinkDirections, addUs: number];
+  'fault.link-lossy': [from: string, to: string, ways: LinkDirections, lossPpm: number];
   'fault.disk-slow': [process: ProcessId, addUs: number, io?: 'all'];
   'fault.disk-lies': [process: ProcessId];
   'fault.disk-stalled': [process: ProcessId, io?: 'all'];
@@ -60,7 +60,7 @@ export const faultWords: WordsFor<FaultSentences> = {
 };
 
 /** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */
-function link(from: string, to: string, ways: Ways): string {
+function link(from: string, to: string, ways: LinkDirections): string {
   return `${place(from)} ${ways === 'one' ? '→' : '↔'} ${place(to)}`;
 }
 

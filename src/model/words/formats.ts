@@ -6,15 +6,15 @@ import type { KeyRange } from '../region.ts';
 const VALUE_CHARS_MAX = 16;
 
 /** Formats a key range in user keys: `[k1, k2)`. */
-export function keysOf(range: KeyRange): string {
-  return `[${boundary(range.startKey, 'start')}, ${boundary(range.endKey, 'end')})`;
+export function formatKeyRange(range: KeyRange): string {
+  return `[${formatBoundary(range.startKey, 'start')}, ${formatBoundary(range.endKey, 'end')})`;
 }
 
 /**
  * Formats a boundary, encoded or not, as a user key. An encoded key is recognised by its final marker byte, with which no ASCII user key
  * can end.
  */
-export function boundary(key: string, end: 'start' | 'end'): string {
+export function formatBoundary(key: string, end: 'start' | 'end'): string {
   if (key === '') return end === 'start' ? '−∞' : '+∞';
   const encoded = key.length % 9 === 0 && key.charCodeAt(key.length - 1) >= 0xf7;
   return encoded ? decodeRawKey(key) : key;
@@ -26,7 +26,7 @@ export function shortValue(value: string | null, none: string): string {
   return value.length > VALUE_CHARS_MAX ? `${value.slice(0, VALUE_CHARS_MAX)}…` : value;
 }
 
-export function bytesOf(count: number, unit: string): string {
+export function formatByteCount(count: number, unit: string): string {
   return count < 10_000 ? `${count} ${unit}` : `${Math.round(count / 1000)} kB`;
 }
 

@@ -62,7 +62,7 @@ export type HeldSentences = {
   'held.region-without-leader': [region: RegionId];
 };
 
-export type Held = StatementOf<HeldSentences>;
+export type HoldReason = StatementOf<HeldSentences>;
 
 export const heldWords: WordsFor<HeldSentences> = {
   'held.no-leader': 'no leader',

@@ -1,6 +1,6 @@
 import { actionWords } from '../actions/index.ts';
 import type { ActionSentences } from '../actions/index.ts';
-import { rootWords } from './causes.ts';
+import { waitCauseWords } from './causes.ts';
 import type { CauseSentences } from './causes.ts';
 import { caveatWords } from './caveats.ts';
 import type { CaveatSentences } from './caveats.ts';
@@ -20,8 +20,8 @@ import { outcomeWords } from './outcome.ts';
 import type { OutcomeSentences } from './outcome.ts';
 import { refusalWords } from './refusals.ts';
 import type { ExpectationSentences, RefusalSentences } from './refusals.ts';
-import { restWords } from './rests.ts';
-import type { RestSentences } from './rests.ts';
+import { pdIdleWords } from './rests.ts';
+import type { PdIdleSentences } from './rests.ts';
 import { serverWords } from './servers.ts';
 import type { ServerSentences } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
@@ -46,7 +46,7 @@ export type Sentences = HeldSentences &
   RecoverySentences &
   RefusalSentences &
   ExpectationSentences &
-  RestSentences &
+  PdIdleSentences &
   ServerSentences &
   ToolSentences &
   CaveatSentences &
@@ -70,14 +70,14 @@ export type Phrase = string | Statement;
 /** The English text of every message. */
 export const english: WordsFor<Sentences> = {
   ...heldWords,
-  ...rootWords,
+  ...waitCauseWords,
   ...actionWords,
   ...faultWords,
   ...operatorWords,
   ...cancelWords,
   ...recoveryWords,
   ...refusalWords,
-  ...restWords,
+  ...pdIdleWords,
   ...serverWords,
   ...toolWords,
   ...caveatWords,

@@ -1,14 +1,14 @@
 import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
 import type { ReaderFigure } from '../outcome.ts';
-import { counted, grouped, kilobytes, span, spelled } from './amounts.ts';
+import { countWithNoun, formatCount, kilobytes, formatRoundedMs, spellCount } from './amounts.ts';
 import type { CauseStatement } from './causes.ts';
 import type { CaveatStatement } from './caveats.ts';
 import type { ChangefeedStateReason } from './servers.ts';
 import type { CancelStatement } from './operators.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
-import type { ViewHeld } from './streaming.ts';
+import type { ViewHoldReason } from './streaming.ts';
 
 type ReasonSentences = {
   'delivery.gave-up': [why: ChangefeedStateReason, error: ChangefeedStateReason];
@@ -17,7 +17,7 @@ type ReasonSentences = {
 };
 
 /** Why a changefeed or a view is not keeping up. */
-export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | ViewHeld;
+export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | ViewHoldReason;
 
 type NameSentences = {
   'name.second-cluster': [];
@@ -86,7 +86,8 @@ export type OutcomeSentences = ReasonSentences & NameSentences & ReaderSentences
 const REGIONS_NAMED_MAX = 4;
 
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-const some = (count: number, noun: string) => `${capital(spelled(count))} ${noun}${count === 1 ? '' : 's'}`;
+const some = (count: number, noun: string) =>
+  `${capital(spellCount(count))} ${noun}${count === 1 ? '' : 's'}`;
 const verb = (count: number, one: string, many: string) => (count === 1 ? one : many);
 
 export function countOfRegions(regions: NamedRegions): number {
@@ -94,9 +95,9 @@ export function countOfRegions(regions: NamedRegions): number {
 }
 
 /** Formats Regions for a sentence: `Region 2`, `Regions 1 and 4`, `12 Regions`. */
-export function regionsNamed(regions: NamedRegions): string {
+export function formatRegions(regions: NamedRegions): string {
   if (typeof regions === 'number' || regions.length > REGIONS_NAMED_MAX)
-    return counted(countOfRegions(regions), 'Region');
+    return countWithNoun(countOfRegions(regions), 'Region');
   if (regions.length === 1) return `Region ${regions.join()}`;
   return `Regions ${regions.slice(0, -1).join(', ')} and ${regions.at(-1)}`;
 }
@@ -110,14 +111,14 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'name.changefeed': (id) => `changefeed ${id}`,
   'effect.readGap': (reader, ms, otherMs) =>
     ms === 0
-      ? `reader “${reader}” was spared ${span(otherMs)} without an answer`
-      : `reader “${reader}” had no answer for ${span(ms)}${otherMs === 0 ? '' : `, not ${span(otherMs)}`}`,
+      ? `reader “${reader}” was spared ${formatRoundedMs(otherMs)} without an answer`
+      : `reader “${reader}” had no answer for ${formatRoundedMs(ms)}${otherMs === 0 ? '' : `, not ${formatRoundedMs(otherMs)}`}`,
   'effect.failedReads': (reader, count, other) =>
-    `${counted(count, 'read')} of “${reader}” failed, not ${grouped(other)}`,
+    `${countWithNoun(count, 'read')} of “${reader}” failed, not ${formatCount(other)}`,
   'effect.missedReads': (reader, count, other) =>
-    `reader “${reader}” got ${grouped(count + other)} ${count > other ? 'fewer' : 'more'} answers`,
+    `reader “${reader}” got ${formatCount(count + other)} ${count > other ? 'fewer' : 'more'} answers`,
   'effect.readLatency': (reader, ms, otherMs) =>
-    `reads of “${reader}” take ${span(ms)} on average, not ${span(otherMs)}`,
+    `reads of “${reader}” take ${formatRoundedMs(ms)} on average, not ${formatRoundedMs(otherMs)}`,
   'effect.readBytes': (reader, bytes, other) =>
     `a read of “${reader}” sends ${kilobytes(bytes)} between zones, not ${kilobytes(other)}`,
 
@@ -125,34 +126,35 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'outcome.no-writes': 'No write was made.',
   'outcome.all-answered': (count, slowestMs) =>
     count === 1
-      ? `${allWrites(count)} answered in ${span(slowestMs)}.`
-      : `${allWrites(count)} answered, the ${count === 2 ? 'slower' : 'slowest'} in ${span(slowestMs)}.`,
+      ? `${allWrites(count)} answered in ${formatRoundedMs(slowestMs)}.`
+      : `${allWrites(count)} answered, the ${count === 2 ? 'slower' : 'slowest'} in ${formatRoundedMs(slowestMs)}.`,
   'outcome.answered-in-the-end': (count) => `${allWrites(count)} answered in the end.`,
   'outcome.failed': (failed, offered) =>
-    `${grouped(failed)} of ${counted(offered, 'write')} failed or timed out.`,
+    `${formatCount(failed)} of ${countWithNoun(offered, 'write')} failed or timed out.`,
   'outcome.silent': (regions, ms) =>
-    `No write ${countOfRegions(regions) === 0 ? '' : `to ${regionsNamed(regions)} `}has been answered for ${span(ms)}.`,
+    `No write ${countOfRegions(regions) === 0 ? '' : `to ${formatRegions(regions)} `}has been answered for ${formatRoundedMs(ms)}.`,
   'outcome.silent-twice': (first, ms, second, otherMs) =>
-    `No write to ${regionsNamed(first)} has been answered for ${span(ms)}, and none to ${regionsNamed(second)} for ${span(otherMs)}.`,
+    `No write to ${formatRegions(first)} has been answered for ${formatRoundedMs(ms)}, and none to ${formatRegions(second)} for ${formatRoundedMs(otherMs)}.`,
   'outcome.gap-open': (regions, ms) =>
     countOfRegions(regions) === 0
-      ? `Writes have had no service for ${span(ms)}.`
-      : `${regionsNamed(regions)} ${verb(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${span(ms)}.`,
+      ? `Writes have had no service for ${formatRoundedMs(ms)}.`
+      : `${formatRegions(regions)} ${verb(countOfRegions(regions), 'has had no service for', 'have had no service for up to')} ${formatRoundedMs(ms)}.`,
   'outcome.gap-over': (regions, ms) =>
     countOfRegions(regions) === 0
-      ? `Writes had no service for up to ${span(ms)}.`
-      : `${regionsNamed(regions)} had no service for up to ${span(ms)}.`,
+      ? `Writes had no service for up to ${formatRoundedMs(ms)}.`
+      : `${formatRegions(regions)} had no service for up to ${formatRoundedMs(ms)}.`,
   'outcome.locked': (key, ms, isOver) =>
-    `A write ${isOver ? 'waited' : 'has waited'} ${span(ms)} for the lock on “${key}”.`,
-  'outcome.client-stopped': (ms) => `A client has been stopped for ${span(ms)}, and sends nothing.`,
-  'outcome.down': (ms) => `There has been no service for ${span(ms)}.`,
-  'outcome.back': (ms) => `Service was back after ${span(ms)}.`,
+    `A write ${isOver ? 'waited' : 'has waited'} ${formatRoundedMs(ms)} for the lock on “${key}”.`,
+  'outcome.client-stopped': (ms) =>
+    `A client has been stopped for ${formatRoundedMs(ms)}, and sends nothing.`,
+  'outcome.down': (ms) => `There has been no service for ${formatRoundedMs(ms)}.`,
+  'outcome.back': (ms) => `Service was back after ${formatRoundedMs(ms)}.`,
   'outcome.waiting': (count, oldestMs) =>
     count === 1
-      ? `One write has waited for ${span(oldestMs)}.`
-      : `${some(count, 'write')} wait, the oldest for ${span(oldestMs)}.`,
+      ? `One write has waited for ${formatRoundedMs(oldestMs)}.`
+      : `${some(count, 'write')} wait, the oldest for ${formatRoundedMs(oldestMs)}.`,
   'outcome.all-threads-wait': (threads) =>
-    threads === 1 ? 'The only thread waits.' : `All ${spelled(threads)} threads wait.`,
+    threads === 1 ? 'The only thread waits.' : `All ${spellCount(threads)} threads wait.`,
   'outcome.blocked': (threads) =>
     `${some(threads, 'thread')} ${verb(threads, 'is', 'are')} stuck in a read or the end of a transaction.`,
   'outcome.reads-failed': (count) => `${some(count, 'read')} failed.`,
@@ -160,32 +162,33 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
   'outcome.reads-answered': (count) =>
     count === 0 ? 'No read was answered.' : `${some(count, 'read')} ${verb(count, 'was', 'were')} answered.`,
   'outcome.readers-silent': (first, readers, ms) =>
-    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${some(readers, 'reader')} have had no answer for up to`} ${span(ms)}.`,
+    `${readers === 1 ? `Reader “${first}” has had no answer for` : `${some(readers, 'reader')} have had no answer for up to`} ${formatRoundedMs(ms)}.`,
   'outcome.read-gap': (reader, fromMs, ms) =>
-    `Reader “${reader}” had no answer for ${span(ms)}, from ${span(fromMs)} on.`,
+    `Reader “${reader}” had no answer for ${formatRoundedMs(ms)}, from ${formatRoundedMs(fromMs)} on.`,
   'outcome.lost': (count, isTransactions) =>
-    `${counted(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
+    `${countWithNoun(count, `acknowledged ${isTransactions ? 'transaction' : 'write'}`)} ${verb(count, 'is', 'are')} lost.`,
 
   'outcome.starting': (name) => `${capital(name)} has received nothing yet.`,
-  'outcome.follows': (name, lagMs) => `${capital(name)} is ${span(lagMs)} behind.`,
+  'outcome.follows': (name, lagMs) => `${capital(name)} is ${formatRoundedMs(lagMs)} behind.`,
   'outcome.has-all': (name) => `${capital(name)} has every change.`,
   'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
-    `${isOnlyTrouble ? `Every write was answered, but ${name}` : capital(name)} is ${span(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${counted(lacking, 'key')}` : ''}.`,
+    `${isOnlyTrouble ? `Every write was answered, but ${name}` : capital(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
-    `Changefeed ${id} has been in error since ${span(sinceMs)}${restarts > 0 ? `, with ${counted(restarts, 'restart')}` : ''}: ${why}.`,
+    `Changefeed ${id} has been in error since ${formatRoundedMs(sinceMs)}${restarts > 0 ? `, with ${countWithNoun(restarts, 'restart')}` : ''}: ${why}.`,
   'outcome.stopped': (id, sinceMs, lagMs) =>
-    `Changefeed ${id} has been paused since ${span(sinceMs)}, and is ${span(lagMs)} behind.`,
-  'outcome.has-failed': (id, sinceMs, why) => `Changefeed ${id} failed at ${span(sinceMs)}: ${why}.`,
+    `Changefeed ${id} has been paused since ${formatRoundedMs(sinceMs)}, and is ${formatRoundedMs(lagMs)} behind.`,
+  'outcome.has-failed': (id, sinceMs, why) =>
+    `Changefeed ${id} failed at ${formatRoundedMs(sinceMs)}: ${why}.`,
   'outcome.more-stuck': (count) =>
     `${some(count, 'other changefeed')} ${verb(count, 'does', 'do')} not follow either.`,
   'outcome.wrong': (name, keys) =>
     `${some(keys, 'key')} that ${name} should have by now ${verb(keys, 'is', 'are')} wrong.`,
   'outcome.overtaken': (name, keys) =>
-    `${capital(name)} has ${counted(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
+    `${capital(name)} has ${countWithNoun(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
   'outcome.views-follow': (count, oldestMs) =>
-    `${some(count, 'view')} ${verb(count, 'is', 'are at most')} ${span(oldestMs)} old.`,
+    `${some(count, 'view')} ${verb(count, 'is', 'are at most')} ${formatRoundedMs(oldestMs)} old.`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
-    `${some(count, 'view')} ${verb(count, 'is', 'are')} ${span(oldestMs)} old${changefeedsFollow ? `, although ${verb(count, 'its', 'their')} changefeed follows` : ''}.`,
+    `${some(count, 'view')} ${verb(count, 'is', 'are')} ${formatRoundedMs(oldestMs)} old${changefeedsFollow ? `, although ${verb(count, 'its', 'their')} changefeed follows` : ''}.`,
   'outcome.views-stopped': (count, why) =>
     `${some(count, 'view')} ${verb(count, 'has', 'have')} stopped: ${why}.`,
   'outcome.damage': (says) => `Damage: ${says}.`,
@@ -197,5 +200,5 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
 
 function allWrites(count: number): string {
   if (count === 1) return 'The only write was';
-  return count === 2 ? 'Both writes were' : `All ${grouped(count)} writes were`;
+  return count === 2 ? 'Both writes were' : `All ${formatCount(count)} writes were`;
 }

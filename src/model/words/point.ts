@@ -37,7 +37,7 @@ export const pointWords = {
 };
 
 /** The English text for each kind of `Flatness`. */
-export const flatWords = {
+export const flatCurveWords = {
   unmeasured: 'Neither figure was measured in these runs.',
   identical: 'These runs are identical: the setting never came into play here.',
   otherFigure: (name: string, least: string, most: string): string =>

@@ -3,7 +3,7 @@ import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /** Messages for why a PD scheduler or checker does nothing. Sizes are in MiB, as PD counts them: an empty Region has 1. */
-export type RestSentences = {
+export type PdIdleSentences = {
   'rest.off': [name: string];
   'rest.busy': [region: RegionId];
   'rest.schedule-limit': [setting: string, limit: number];
@@ -41,7 +41,7 @@ export type RestSentences = {
   'rest.learner': [region: RegionId];
   'rest.hot': [region: RegionId];
   'rest.no-neighbour': [];
-  'rest.neighbour': [why: RestStatement];
+  'rest.neighbour': [why: PdIdleReason];
   'rest.other-table': [region: RegionId];
   'rest.offline-peer': [region: RegionId, store: StoreId];
   'rest.target-too-large': [region: RegionId, size: number];
@@ -54,12 +54,12 @@ export type RestSentences = {
   'rest.several-slow-stores': [];
 };
 
-export type RestStatement = StatementOf<Omit<RestSentences, 'rest.neighbour'>> | NeighbourRests;
-type NeighbourRests = readonly ['rest.neighbour', StatementOf<Omit<RestSentences, 'rest.neighbour'>>];
+export type PdIdleReason = StatementOf<Omit<PdIdleSentences, 'rest.neighbour'>> | NeighbourRests;
+type NeighbourRests = readonly ['rest.neighbour', StatementOf<Omit<PdIdleSentences, 'rest.neighbour'>>];
 
 const regions = (count: number): string => (count === 1 ? 'one Region' : `${count} Regions`);
 
-export const restWords: WordsFor<RestSentences> = {
+export const pdIdleWords: WordsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} is off`,
   'rest.busy': (region) => `an operator is under way for Region ${region}`,
   'rest.schedule-limit': (setting, limit) => `as many operators as ${setting} allows are under way: ${limit}`,

@@ -76,10 +76,10 @@ export type ChangefeedStateSentences = {
   'feed.checkpoint-too-old': [gcTtlUs: number];
 };
 
-export type Loss = StatementOf<LossSentences>;
-export type PeerGone = StatementOf<PeerGoneSentences>;
-export type StepDown = StatementOf<StepDownSentences>;
-export type NoTimestamp = StatementOf<NoTimestampSentences>;
+export type MessageLossReason = StatementOf<LossSentences>;
+export type PeerGoneReason = StatementOf<PeerGoneSentences>;
+export type StepDownReason = StatementOf<StepDownSentences>;
+export type NoTimestampReason = StatementOf<NoTimestampSentences>;
 export type SinkError = StatementOf<SinkErrorSentences>;
 export type ChangefeedStateReason = StatementOf<ChangefeedStateSentences>;
 

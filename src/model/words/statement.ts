@@ -27,10 +27,10 @@ export type SentencesOf<W> = {
 type OrStatements<P> = { [I in keyof P]: string extends P[I] ? P[I] | AnyStatement : P[I] };
 
 /** The parameters as a formatter receives them, with nested statements already formatted as text. */
-type InWords<P extends readonly unknown[]> = { [I in keyof P]: Worded<P[I]> };
+type InWords<P extends readonly unknown[]> = { [I in keyof P]: Formatted<P[I]> };
 
 /** The type of a value after its statements have been formatted as text. */
-export type Worded<V> = V extends AnyStatement
+export type Formatted<V> = V extends AnyStatement
   ? string
   : V extends readonly AnyStatement[]
     ? readonly string[]
@@ -39,10 +39,10 @@ export type Worded<V> = V extends AnyStatement
 export type AnyStatement = readonly [string, ...unknown[]];
 
 /** One language's message texts by id, as far as they have been loaded. */
-export type Vocabulary = Readonly<Record<string, string | ((...about: never[]) => string)>>;
+export type MessageTexts = Readonly<Record<string, string | ((...about: never[]) => string)>>;
 
 /** Formats a statement as text in one language. */
-export function put([id, ...about]: AnyStatement, words: Vocabulary): string {
+export function formatStatement([id, ...about]: AnyStatement, words: MessageTexts): string {
   const said = words[id];
   // If the message's text has not been loaded yet, its id is better than nothing.
   if (typeof said !== 'function') return said ?? id;
@@ -51,13 +51,13 @@ export function put([id, ...about]: AnyStatement, words: Vocabulary): string {
 }
 
 /** Formats a chain of causes, outermost first, joined by arrows. */
-export function putChain(causes: readonly AnyStatement[], words: Vocabulary): string {
-  return causes.map((cause) => put(cause, words)).join(' ← ');
+export function formatCauseChain(causes: readonly AnyStatement[], words: MessageTexts): string {
+  return causes.map((cause) => formatStatement(cause, words)).join(' ← ');
 }
 
-function putEach(value: unknown, words: Vocabulary): unknown {
+function putEach(value: unknown, words: MessageTexts): unknown {
   if (!Array.isArray(value)) return value;
-  return isStatement(value) ? put(value, words) : value.map((each) => putEach(each, words));
+  return isStatement(value) ? formatStatement(value, words) : value.map((each) => putEach(each, words));
 }
 
 export function isStatement(value: readonly unknown[]): value is AnyStatement {

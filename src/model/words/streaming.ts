@@ -33,7 +33,7 @@ type SqlResults = {
   'sql.creating': [view: string];
   'sql.dropped': [views: string];
   'sql.flushed': [epoch: number];
-  'sql.jobs': [jobs: readonly ViewHeld[]];
+  'sql.jobs': [jobs: readonly ViewHoldReason[]];
   'sql.rows': [rows: number, why: EpochChoice];
 };
 
@@ -84,7 +84,7 @@ export type StreamRefusals = {
 export type SqlError = StatementOf<SqlErrors>;
 export type SqlOutcome = SqlError | StatementOf<SqlResults>;
 export type EpochChoice = StatementOf<EpochChoices>;
-export type ViewHeld = StatementOf<ViewHolds>;
+export type ViewHoldReason = StatementOf<ViewHolds>;
 /** True if `each`, a list of views with their epochs, has only one entry. A lone “total 2999” would read as the answer to the query. */
 export function isOneView(each: string): boolean {
   return !each.includes(', ');
@@ -92,7 +92,7 @@ export function isOneView(each: string): boolean {
 
 export type StreamSentences = SqlErrors & SqlResults & EpochChoices & ViewHolds & StreamRefusals;
 
-export function causeWords(cause: RestartCause, culprit: string): string {
+export function restartCauseText(cause: RestartCause, culprit: string): string {
   return {
     actor: `the actor of ${culprit} failed`,
     memory: `${culprit} has more rows than fit into memory`,
@@ -165,7 +165,7 @@ export const streamWords: WordsFor<StreamSentences> = {
   'late.down': (process) => `${process} is down`,
   'late.paused': (process) => `${process} is paused`,
   'late.restart': (cause, culprit, us) =>
-    `restarting for ${formatDuration(us)}: ${causeWords(cause, culprit)}`,
+    `restarting for ${formatDuration(us)}: ${restartCauseText(cause, culprit)}`,
   'late.next': 'waits for the next checkpoint',
   'late.feed': (changefeed, us) =>
     `the newest watermark read from ${changefeed} came ${formatDuration(us)} ago`,

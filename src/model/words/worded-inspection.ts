@@ -1,11 +1,12 @@
 import type { Inspection } from '../inspection.ts';
 import type { Phrase } from './index.ts';
-import { put } from './statement.ts';
-import type { Vocabulary } from './statement.ts';
+import { formatStatement } from './statement.ts';
+import type { MessageTexts } from './statement.ts';
 
 /** Formats an inspection as text in one language. */
-export function wordedInspection(inspection: Inspection, words: Vocabulary): Inspection<string> {
-  const text = (phrase: Phrase): string => (typeof phrase === 'string' ? phrase : put(phrase, words));
+export function formatInspection(inspection: Inspection, words: MessageTexts): Inspection<string> {
+  const text = (phrase: Phrase): string =>
+    typeof phrase === 'string' ? phrase : formatStatement(phrase, words);
   const facts = inspection.facts.map(({ group, name, value, term }) => ({
     group: text(group),
     name: text(name),

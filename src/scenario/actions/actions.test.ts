@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ACTIONS, formatAction } from './index.ts';
 import { parseAction, parseTimed } from './parse-action.ts';
-import { RAW_ACTIONS, typedText } from '../../model/actions/raw.ts';
+import { RAW_ACTIONS, typedActionText } from '../../model/actions/raw.ts';
 
 describe('the catalogue', () => {
   test.each(ACTIONS.map((spec) => [spec.id, spec] as const))(
@@ -17,7 +17,7 @@ describe('the catalogue', () => {
 test('an operation that is typed is told as it was typed, shortened', () => {
   const told = (text: string) => {
     const parsed = parseAction(text);
-    return parsed.ok ? typedText(parsed.value) : parsed.error;
+    return parsed.ok ? typedActionText(parsed.value) : parsed.error;
   };
   for (const { example } of Object.values(RAW_ACTIONS)) expect(told(example)).toBe(example);
   expect(told('put store=2 value="two words" key=g')).toBe('put key=g value="two words" store=2');

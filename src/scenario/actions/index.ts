@@ -1,6 +1,6 @@
 import type { Param, ValueKind } from '../../model/actions/declaration.ts';
 import { formatFields } from '../../model/actions/format-fields.ts';
-import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
+import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { ActionKind, ActionOf, TimedCommand } from '../../model/command.ts';
 import { US_PER_S } from '../../model/time.ts';
 
@@ -64,7 +64,7 @@ const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
 export const ACTIONS: readonly ActionSpec[] = ACTION_KINDS.map(specOf);
 
 function specOf(id: ActionKind): ActionSpec {
-  const { words, params, example, source } = DECLARATIONS[id];
+  const { words, params, example, source } = ACTION_DECLARATIONS[id];
   return {
     id,
     words,
@@ -85,13 +85,13 @@ export function actionSpec(id: string): ActionSpec | null {
 }
 
 /** An action whose fields may be incomplete, because the user is still typing. */
-export type Draft = {
+export type DraftAction = {
   readonly [K in ActionKind]: Pick<ActionOf[K], 'do'> & Partial<ActionOf[K]>;
 }[ActionKind];
 
 /** Formats an action as text that `parseAction` accepts. */
-export function formatAction(action: Draft): string {
-  return formatFields(action, Object.keys(DECLARATIONS[action.do].params));
+export function formatAction(action: DraftAction): string {
+  return formatFields(action, Object.keys(ACTION_DECLARATIONS[action.do].params));
 }
 
 /** Formats a command as text that `parseTimed` accepts: `at=5s splitRegion region=3`. */

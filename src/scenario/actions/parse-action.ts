@@ -3,18 +3,18 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
 import { SECRET_REFUSED } from '../../model/secrets.ts';
-import { whyRefused } from '../../model/sink-advice.ts';
+import { whySinkUriRefused } from '../../model/sink-advice.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
 import { isCommandLine, readCommandLine } from './command-lines.ts';
-import { ACTION_SHAPES } from './shapes.ts';
+import { ACTION_SCHEMAS } from './shapes.ts';
 import type { ActionParam } from './index.ts';
 import { ACTIONS, actionSpec } from './index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { didYouMean } from '../nearest.ts';
-import { issueLine } from '../document/schema-parts.ts';
+import { formatIssue } from '../document/schema-parts.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import type { Token } from './tokens.ts';
-import { tidied, tokenize } from './tokens.ts';
+import { normalizeActionText, tokenize } from './tokens.ts';
 
 /** Parses actions. Only their shape is validated here; the engine decides whether an action is possible. */
 
@@ -24,13 +24,13 @@ export function parseActionObject(json: unknown): Result<Action> {
     return fail('action: expected an object with a "do" field');
   }
   const kind = json.do;
-  const shape = ACTION_SHAPES.get(kind);
+  const shape = ACTION_SCHEMAS.get(kind);
   if (shape === undefined) return fail(unknownAction(kind));
   const parsed = safeParse(shape, json, { abortEarly: true });
-  if (!parsed.success) return fail(`${kind}: ${issueLine(parsed.issues[0], 'action')}`);
+  if (!parsed.success) return fail(`${kind}: ${formatIssue(parsed.issues[0], 'action')}`);
   const [secret] = dropSecrets(parsed.output).dropped;
   if (secret !== undefined) return fail(`${kind}: ${secret}: ${SECRET_REFUSED}`);
-  const refused = 'sink' in parsed.output ? whyRefused(parsed.output.sink) : null;
+  const refused = 'sink' in parsed.output ? whySinkUriRefused(parsed.output.sink) : null;
   return refused === null ? ok(parsed.output) : fail(`${kind}: sink: ${refused}`);
 }
 
@@ -60,7 +60,7 @@ export function parseTimed(source: string): Result<TimedCommand> {
 function leniently<T>(source: string, read: (source: string) => Result<T>): Result<T> {
   const exact = read(source);
   if (exact.ok) return exact;
-  const tidy = read(tidied(source));
+  const tidy = read(normalizeActionText(source));
   return tidy.ok ? tidy : exact;
 }
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Action, ActionKind } from '../../model/command.ts';
-import { folderOf } from '../../model/recovery.ts';
+import { storageFolderOf } from '../../model/recovery.ts';
 import { splitRules } from '../../model/table-filter.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { tsOfWire } from '../../model/wire-time.ts';
@@ -19,10 +19,10 @@ import {
   time,
   typedKey,
   whole,
-  withRules,
+  withFilterRuleCheck,
 } from '../document/schema-parts.ts';
 import type { Param, ValueKind, ValueTypes } from '../../model/actions/declaration.ts';
-import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
+import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 
 /**
  * The schemas of actions as JSON, derived from their parameters. They are kept apart from the declarations, which the page shows long
@@ -103,7 +103,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
     ),
   sqlName: () => sqlName,
   sqlNames: () => sqlNames,
-  filter: () => withRules(text(), splitRules),
+  filter: () => withFilterRuleCheck(text(), splitRules),
   key: () => key,
   boundary: () => boundary,
   typedKey: () => typedKey,
@@ -127,7 +127,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
     v.pipe(
       text(),
       v.rawCheck(({ dataset, addIssue }) => {
-        if (dataset.typed && folderOf(dataset.value) === null)
+        if (dataset.typed && storageFolderOf(dataset.value) === null)
           addIssue({ message: 'expected s3://bucket/prefix without parameters, since links are shared' });
       }),
     ),
@@ -151,9 +151,9 @@ function orTso(plain: v.GenericSchema): v.GenericSchema {
 }
 
 /** Returns the schemas of an action's fields, without `do`. A document's command adds the time to them. */
-export function fieldsOf(kind: ActionKind): v.ObjectEntries {
+export function actionFieldSchemas(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
-    Object.entries<Param>(DECLARATIONS[kind].params).map(([field, param]) => {
+    Object.entries<Param>(ACTION_DECLARATIONS[kind].params).map(([field, param]) => {
       const plain = VALUES[param.type](param);
       const value = param.tso === true ? orTso(plain) : plain;
       return [field, param.optional ? v.exactOptional(value) : value];
@@ -163,14 +163,17 @@ export function fieldsOf(kind: ActionKind): v.ObjectEntries {
 
 /** True if the action has this field and `value` is invalid for it. */
 export function isMalformed(kind: ActionKind, field: string, value: unknown): boolean {
-  const schema = fieldsOf(kind)[field];
+  const schema = actionFieldSchemas(kind)[field];
   return schema !== undefined && !v.is(schema, value);
 }
 
-export const ACTION_SHAPES: ReadonlyMap<string, v.GenericSchema<unknown, Action>> = new Map(
+export const ACTION_SCHEMAS: ReadonlyMap<string, v.GenericSchema<unknown, Action>> = new Map(
   ACTION_KINDS.map((kind) => [kind, shapeOf(kind)]),
 );
 
 function shapeOf(kind: ActionKind): v.GenericSchema<unknown, Action> {
-  return v.strictObject({ do: exactly(kind), ...fieldsOf(kind) }) as v.GenericSchema<unknown, Action>;
+  return v.strictObject({ do: exactly(kind), ...actionFieldSchemas(kind) }) as v.GenericSchema<
+    unknown,
+    Action
+  >;
 }

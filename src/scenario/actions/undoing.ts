@@ -1,7 +1,7 @@
 import type { Action } from '../../model/command.ts';
 
 /** Returns the action that ends a lasting action, such as `restart` for `kill`; null for a one-off action. */
-export function undoing(action: Action): Action | null {
+export function inverseAction(action: Action): Action | null {
   if (action.do === 'fault') return { do: 'heal', id: action.id };
   if (action.do === 'kill') return { do: 'restart', process: action.process };
   if (action.do === 'pause') return { do: 'resume', process: action.process };
@@ -11,10 +11,14 @@ export function undoing(action: Action): Action | null {
   return null;
 }
 
-export const REPAIRS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
+export const REPAIR_ACTIONS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
 const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rollingRestart'];
 
 /** True if the action begins or ends a fault of a process, a disk, the network, a changefeed or a view. */
 export function isFaultOrRepair(action: Action): boolean {
-  return undoing(action) !== null || 'message' in action || [...REPAIRS, ...ONE_OFF].includes(action.do);
+  return (
+    inverseAction(action) !== null ||
+    'message' in action ||
+    [...REPAIR_ACTIONS, ...ONE_OFF].includes(action.do)
+  );
 }

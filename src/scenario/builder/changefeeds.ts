@@ -7,9 +7,9 @@ import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { runsUpstream, writesRawKeys, writesRows } from '../workloads/traits.ts';
-import { moveToCity, namesCities } from './cities.ts';
+import { moveToCity, hasCityNames } from './cities.ts';
 import { RECOVERY_ZONE } from './distances.ts';
-import { changed, type Edited, type Refusal, withCluster } from './refusal.ts';
+import { withFields, type EditResult, type EditRefusal, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 
 export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
@@ -31,7 +31,7 @@ export function targetOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
 }
 
 /** Adds a changefeed into the downstream cluster, or into Kafka if another changefeed writes there. Also adds a capture if there is none. */
-export function addChangefeed(scenario: ScenarioDoc): Edited {
+export function addChangefeed(scenario: ScenarioDoc): EditResult {
   const { changefeeds, captures, clientAz: clientZone } = scenario.cluster;
   if (changefeeds.length >= LIMITS.changefeeds) return 'limit';
   let number = changefeeds.length + 1;
@@ -48,7 +48,7 @@ export function addChangefeed(scenario: ScenarioDoc): Edited {
   return typeof copied === 'string' ? setTarget(added, id, 'kafka') : copied;
 }
 
-export function removeChangefeed(scenario: ScenarioDoc, id: string): Edited {
+export function removeChangefeed(scenario: ScenarioDoc, id: string): EditResult {
   if (isReadByViews(scenario, id)) return 'views-read-it';
   const commands = scenario.commands.map((each) =>
     'changefeed' in each && each.changefeed === id ? null : each,
@@ -58,7 +58,7 @@ export function removeChangefeed(scenario: ScenarioDoc, id: string): Edited {
 }
 
 /** Sets a changefeed's target. The protocol depends on the workload, because Canal-JSON and CSV carry only table rows. */
-export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Edited {
+export function setTarget(scenario: ScenarioDoc, id: string, target: Target): EditResult {
   const { changefeeds, recovery } = scenario.cluster;
   const next = withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
@@ -68,7 +68,7 @@ export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Ed
     const hasRedoElsewhere = recovery === null && others.some(({ redo }) => redo !== undefined);
     if (target === 'tikv' && (hasRedoElsewhere || others.some((other) => targetOf(other) === 'tikv')))
       return 'second-cluster-taken';
-    return changed(changefeed, {
+    return withFields(changefeed, {
       sink: sinkUri(target, id, writesOnlyRows(scenario)),
       redo: undefined,
       bdrMode: undefined,
@@ -79,7 +79,7 @@ export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Ed
   return typeof next === 'string' ? next : withSecondCluster(next, scenario);
 }
 
-export function setSpans(scenario: ScenarioDoc, id: string, spans: number): Edited {
+export function setSpans(scenario: ScenarioDoc, id: string, spans: number): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (spans < 1 || spans > LIMITS.spans) return 'limit';
     const target = targetOf(changefeed);
@@ -88,20 +88,20 @@ export function setSpans(scenario: ScenarioDoc, id: string, spans: number): Edit
 }
 
 /** Includes or excludes a table in a changefeed's filter. It adds a rule for that table, unless dropping the table's own rule is enough. */
-export function setTableChosen(scenario: ScenarioDoc, id: string, table: string, isOn: boolean): Edited {
+export function setTableChosen(scenario: ScenarioDoc, id: string, table: string, isOn: boolean): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
     const others = (changefeed.filter ?? [ALL_TABLES]).filter((rule) => rule.replace(/^!/, '') !== table);
     const isEnough = others.length > 0 && filterAccepts(others, table) === isOn;
     const filter = isEnough ? others : [...others, isOn ? table : `!${table}`];
     if (filter.length > LIMITS.filterRules) return 'limit';
-    return changed(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
+    return withFields(changefeed, { filter: filter.join() === ALL_TABLES ? undefined : filter });
   });
 }
 
-export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
+export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
-    if (!isOn) return changed(changefeed, { redo: undefined });
+    if (!isOn) return withFields(changefeed, { redo: undefined });
     // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
     const isRecovered = targetOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
     if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
@@ -109,9 +109,9 @@ export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): Edite
   });
 }
 
-export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
+export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean): EditResult {
   return withChangefeed(scenario, id, (changefeed) => {
-    if (!isOn) return changed(changefeed, NO_SYNCPOINTS);
+    if (!isOn) return withFields(changefeed, NO_SYNCPOINTS);
     if (targetOf(changefeed) !== 'tikv' || changefeed.bdrMode === true) return 'needs-second-cluster';
     return writesOnlyRows(scenario)
       ? { ...changefeed, syncpointIntervalUs: SYNCPOINT_EVERY_US }
@@ -120,7 +120,7 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
 }
 
 /** Adapts the changefeeds to a scenario's new workload: all keys, from the start, in a protocol that can carry them. */
-export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
+export function fitChangefeedsToWorkload(scenario: ScenarioDoc): EditResult {
   const isRaw = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
   for (const changefeed of scenario.cluster.changefeeds) {
@@ -133,7 +133,7 @@ export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
     if (isRaw && needsTables) return 'changefeed-needs-tables';
     const keepsSink = target !== 'kafka' || isReadByViews(scenario, changefeed.id);
     changefeeds.push(
-      changed(changefeed, {
+      withFields(changefeed, {
         ...{ startKey: '', endKey: '', splitKeys: undefined, after: undefined, bdrMode: undefined },
         filter: undefined,
         sink: keepsSink ? changefeed.sink : sinkUri(target, changefeed.id, writesOnlyRows(scenario)),
@@ -159,7 +159,7 @@ function sinkUri(target: Target, id: string, hasRows: boolean): string | undefin
  * Adds the downstream cluster with the first changefeed that writes to it. Removes it with the last one, along with the workload that ran
  * there.
  */
-function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): Edited {
+function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResult {
   const needs = ({ cluster }: ScenarioDoc) =>
     cluster.changefeeds.some(({ sink }) => writesToTikv(sink ?? DEFAULT_SINK));
   const { azs: zones, recovery, changefeeds } = scenario.cluster;
@@ -173,14 +173,14 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): Edited {
     azs: hasSite ? zones : [...zones, RECOVERY_ZONE],
     recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
   });
-  return hasSite || !namesCities(scenario) ? added : moveToCity(added, RECOVERY_ZONE.id, null);
+  return hasSite || !hasCityNames(scenario) ? added : moveToCity(added, RECOVERY_ZONE.id, null);
 }
 
 function withChangefeed(
   scenario: ScenarioDoc,
   id: string,
-  change: (changefeed: ChangefeedSpec) => ChangefeedSpec | Refusal,
-): Edited {
+  change: (changefeed: ChangefeedSpec) => ChangefeedSpec | EditRefusal,
+): EditResult {
   const { changefeeds } = scenario.cluster;
   const index = changefeeds.findIndex((changefeed) => changefeed.id === id);
   const changefeed = change(must(changefeeds[index], `changefeed ${id}`));

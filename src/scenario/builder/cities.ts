@@ -1,19 +1,19 @@
 import type { ZoneId } from '../../model/ids.ts';
 import { type SimTime, US_PER_MS } from '../../model/time.ts';
 import { citiesOf, type City } from '../document/cities.ts';
-import { inOrder } from '../document/commands.ts';
+import { sortCommands } from '../document/commands.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { actionsOf, failuresOf, isDisaster } from '../layouts/failures.ts';
-import { withDistances, zonesOf } from './distances.ts';
-import { type Edited, withCluster } from './refusal.ts';
+import { failureActionsOf, failuresOf, isDisaster } from '../layouts/failures.ts';
+import { withDistances, upstreamZones } from './distances.ts';
+import { type EditResult, withCluster } from './refusal.ts';
 
 /** The round trip to a newly added city: the same as between the first two cities of the presets. */
 const NEW_CITY_US = 30 * US_PER_MS;
 
 /** True if any zone names a city. Until then the builder shows only zones. */
-export function namesCities({ cluster }: ScenarioDoc): boolean {
+export function hasCityNames({ cluster }: ScenarioDoc): boolean {
   return cluster.azs.some(({ city }) => city !== undefined);
 }
 
@@ -21,28 +21,28 @@ export function namesCities({ cluster }: ScenarioDoc): boolean {
 export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
   return citiesOf(scenario).reduce((from, { id, zones }) => {
     const isNamed = scenario.cluster.azs.some(({ city }) => city === id);
-    return withCity(from, zones, isNamed ? id : freeCity(from));
+    return withCity(from, zones, isNamed ? id : unusedCityName(from));
   }, scenario);
 }
 
 /** Returns the named cities that have a zone in `zones`, each with only those zones. */
 export function citiesAmong(scenario: ScenarioDoc, zones: readonly { id: ZoneId }[]): readonly City[] {
-  if (!namesCities(scenario)) return [];
+  if (!hasCityNames(scenario)) return [];
   return citiesOf(withCityNames(scenario))
     .map((city) => ({ ...city, zones: city.zones.filter((zone) => zones.some(({ id }) => id === zone)) }))
     .filter((city) => city.zones.length > 0);
 }
 
 /** Returns the cities of the upstream cluster. */
-export function ownCities(scenario: ScenarioDoc): readonly City[] {
-  return citiesAmong(scenario, zonesOf(scenario.cluster));
+export function upstreamCities(scenario: ScenarioDoc): readonly City[] {
+  return citiesAmong(scenario, upstreamZones(scenario.cluster));
 }
 
 export function cityOfZone(scenario: ScenarioDoc, zone: ZoneId): string | undefined {
   return citiesAmong(scenario, [{ id: zone }])[0]?.id;
 }
 
-export function freeCity({ cluster }: ScenarioDoc): string {
+export function unusedCityName({ cluster }: ScenarioDoc): string {
   const letters = Array.from({ length: LIMITS.azs + 1 }, (_, i) => String.fromCharCode(97 + i));
   return letters.find((letter) => !cluster.azs.some(({ city }) => city === letter)) ?? '';
 }
@@ -50,7 +50,7 @@ export function freeCity({ cluster }: ScenarioDoc): string {
 /** Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first zone. */
 export function moveToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
   const named = withCityNames(scenario);
-  const id = city ?? freeCity(named);
+  const id = city ?? unusedCityName(named);
   const moved = withCity(named, [zone], id);
   const neighbours = zonesIn(named, id).filter((each) => each !== zone);
   const [first] = neighbours;
@@ -81,11 +81,11 @@ export function moveCity(scenario: ScenarioDoc, city: string, us: number): Scena
 }
 
 /** Adds the commands with which the Layouts tool simulates losing a city. As there, clients in that city move to the nearest remaining zone. */
-export function loseCity(scenario: ScenarioDoc, city: string, at: SimTime): Edited {
+export function loseCity(scenario: ScenarioDoc, city: string, at: SimTime): EditResult {
   const failure = failuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
   if (failure === undefined) return scenario;
-  const added = actionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
-  const commands = inOrder([...scenario.commands, ...added]);
+  const added = failureActionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
+  const commands = sortCommands([...scenario.commands, ...added]);
   if (commands.length > LIMITS.commands) return 'limit';
   // A disaster does not stop the clients, so they stay where they are.
   return withCluster(

@@ -1,14 +1,14 @@
 import { samePlain } from '../../base/same.ts';
 import { meetsConstraints } from '../../model/placement/labels.ts';
-import { type PlacementRule, replicasOf } from '../../model/placement/rules.ts';
+import { type PlacementRule, replicaCountOf } from '../../model/placement/rules.ts';
 import { storesWithCities } from '../document/cities.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { labelled } from '../document/placement.ts';
+import { withZoneLabel } from '../document/placement.ts';
 import { rule as cityRule } from '../layouts/presets.ts';
-import { cityOfZone, ownCities, withCityNames } from './cities.ts';
-import { changed, type Edited, withCluster } from './refusal.ts';
+import { cityOfZone, upstreamCities, withCityNames } from './cities.ts';
+import { withFields, type EditResult, withCluster } from './refusal.ts';
 
 /** The builder's placement by city: the replicas in each city, and where leaders go. */
 export interface CityPlan {
@@ -22,9 +22,9 @@ export interface CityPlan {
  * Returns a scenario's placement by city; without rules, the default spread over zones. Null with fewer than two cities, or if the document
  * has custom placement rules.
  */
-export function planOf(scenario: ScenarioDoc): CityPlan | null {
+export function cityPlanOf(scenario: ScenarioDoc): CityPlan | null {
   const { placement, leaderAz: leaderZone } = scenario.cluster;
-  const cities = ownCities(scenario);
+  const cities = upstreamCities(scenario);
   if (cities.length < 2) return null;
   if (placement === undefined) {
     const zones = spread(scenario);
@@ -38,22 +38,24 @@ export function planOf(scenario: ScenarioDoc): CityPlan | null {
   }
   const replicas = cities.map(({ id: city }) => ({
     city,
-    count: replicasOf((placement.rules ?? []).filter((rule) => rule.constraints?.[0]?.values?.[0] === city)),
+    count: replicaCountOf(
+      (placement.rules ?? []).filter((rule) => rule.constraints?.[0]?.values?.[0] === city),
+    ),
   }));
   const plans = [null, ...cities.map(({ id }) => id)].map((leaders) => ({ replicas, leaders }));
   return plans.find((plan) => samePlain(placement, { rules: rulesOf(scenario, plan) })) ?? null;
 }
 
-export function setCityReplicas(scenario: ScenarioDoc, city: string, count: number): Edited {
-  const plan = planOf(scenario);
+export function setCityReplicas(scenario: ScenarioDoc, city: string, count: number): EditResult {
+  const plan = cityPlanOf(scenario);
   if (plan === null) return 'rules-decide';
   const replicas = plan.replicas.map((each) => (each.city === city ? { city, count } : each));
   if (count < 0 || totalOf(replicas) < 1 || totalOf(replicas) > LIMITS.replicas) return 'limit';
   return count > roomIn(scenario, city) ? 'too-few-stores' : withPlan(scenario, { ...plan, replicas });
 }
 
-export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): Edited {
-  const plan = planOf(scenario);
+export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): EditResult {
+  const plan = cityPlanOf(scenario);
   if (plan === null) return 'rules-decide';
   if (leaders !== null && countIn(plan, leaders) === 0) return 'no-replica-there';
   return withPlan(scenario, { ...plan, leaders });
@@ -63,23 +65,23 @@ export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): Ed
  * Updates the placement rules by city after an edit of cities, zones or stores. Replicas for which a city has no stores left go first to a
  * city that has gained some. The rules are added with the second city, and removed with it.
  */
-export function withRulesInStep(before: ScenarioDoc, after: ScenarioDoc): Edited {
+export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResult {
   const { cluster } = before;
   if (after.cluster === cluster || after.cluster.placement !== cluster.placement) return after;
-  const cities = ownCities(after).map(({ id }) => id);
-  const plan = cluster.placement === undefined ? null : planOf(before);
+  const cities = upstreamCities(after).map(({ id }) => id);
+  const plan = cluster.placement === undefined ? null : cityPlanOf(before);
   if (plan === null) {
-    const isFirst = cluster.placement === undefined && ownCities(before).length < 2;
+    const isFirst = cluster.placement === undefined && upstreamCities(before).length < 2;
     // Only cities with stores count: clients that move to the downstream cluster's city add none.
     const first =
-      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? planOf(after) : null;
+      isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? cityPlanOf(after) : null;
     return first === null ? after : withPlan(after, first);
   }
   const hasOwnPriorities = !samePlain(cluster.pd.priorities ?? null, prioritiesOf(before, plan) ?? null);
   const withPd = (next: ScenarioDoc) =>
     hasOwnPriorities ? withCluster(next, { pd: after.cluster.pd }) : next;
   if (cities.length < 2) {
-    const pd = changed(after.cluster.pd, { priorities: undefined });
+    const pd = withFields(after.cluster.pd, { priorities: undefined });
     return withPd(withCluster(after, { placement: undefined, replicas: totalOf(plan.replicas), pd }));
   }
   const replicas = cities.map((city) => ({
@@ -105,7 +107,7 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
   return withCluster(withCityNames({ ...scenario, config }), {
     placement: { rules: rulesOf(scenario, plan) },
     replicas: totalOf(plan.replicas),
-    pd: changed(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
+    pd: withFields(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
     leaderAz: undefined,
     regions: undefined,
   });
@@ -141,7 +143,7 @@ function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] 
 
 /** Returns the city with replicas that is nearest to the leaders' city. */
 function deputyOf(scenario: ScenarioDoc, plan: CityPlan): string | undefined {
-  const cities = ownCities(scenario);
+  const cities = upstreamCities(scenario);
   const home = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
   return cities
     .filter(({ id }) => id !== plan.leaders && countIn(plan, id) > 0)
@@ -161,7 +163,7 @@ function spread(scenario: ScenarioDoc): readonly string[] {
 
 function votingStores(scenario: ScenarioDoc) {
   return storesWithCities(withCityNames(scenario).cluster)
-    .map(labelled)
+    .map(withZoneLabel)
     .filter((store) => store.learners !== true && meetsConstraints(store));
 }
 

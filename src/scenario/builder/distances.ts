@@ -8,7 +8,7 @@ import { withCluster } from './refusal.ts';
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
 
 /** Returns the zones of the upstream cluster. The downstream cluster's zone counts only if an upstream process runs in it. */
-export function zonesOf({
+export function upstreamZones({
   azs: zones,
   stores,
   captures,
@@ -28,7 +28,7 @@ export function zonesOf({
 
 /** Returns the zones that the builder shows: the upstream cluster's, plus any other in which the downstream cluster or a reader runs. */
 export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
-  const own = zonesOf(scenario.cluster);
+  const own = upstreamZones(scenario.cluster);
   return scenario.cluster.azs.filter(
     (zone) =>
       own.includes(zone) ||
@@ -61,7 +61,7 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
  */
 export function moveZone(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;
-  const own = zonesOf(scenario.cluster).map(({ id }) => id);
+  const own = upstreamZones(scenario.cluster).map(({ id }) => id);
   return withDistances(scenario, (a, b) => {
     const other = a === zone ? b : a;
     if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);

@@ -2,13 +2,13 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inOrder } from '../document/commands.ts';
+import { sortCommands } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { parseEdited } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
 import { loseCity, moveCity, moveToCity } from './cities.ts';
-import { planOf, setCityReplicas, setLeaderCity, withRulesInStep } from './city-rules.ts';
+import { cityPlanOf, setCityReplicas, setLeaderCity, syncCityRules } from './city-rules.ts';
 import { moveZone, setDistance } from './distances.ts';
 import {
   addChangefeed,
@@ -22,7 +22,7 @@ import {
 } from './changefeeds.ts';
 import { type Load, setLoad, setReads, setRegions, setThreads } from './load.ts';
 import { addReader, moveReader, removeReader, setReadPolicy } from './readers.ts';
-import { type Edited, type Refusal, withCluster } from './refusal.ts';
+import { type EditResult, type EditRefusal, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 import {
   addCity,
@@ -69,28 +69,28 @@ export type Edit =
  * Why an edit was refused: the builder's own reason, or the validator's error for a part of the document that the builder has no control
  * for.
  */
-export type WhyNot = { readonly refusal: Refusal } | { readonly line: string };
+export type EditError = { readonly refusal: EditRefusal } | { readonly line: string };
 
 /** Returns why the builder would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
-export function refusalOf(scenario: ScenarioDoc, edit: Edit): Refusal | null {
+export function refusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null {
   const next = edited(scenario, edit);
   return typeof next === 'string' ? next : null;
 }
 
 /** Applies an edit. The result is validated like a file, so a link or a file of it will open. */
-export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, WhyNot> {
+export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, EditError> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });
   const read = parseEdited(toSparse(next));
   return read.ok ? ok(read.value) : fail({ line: read.error });
 }
 
-function edited(scenario: ScenarioDoc, edit: Edit): Edited {
+function edited(scenario: ScenarioDoc, edit: Edit): EditResult {
   const next = editedAlone(scenario, edit);
-  return typeof next === 'string' ? next : withRulesInStep(scenario, next);
+  return typeof next === 'string' ? next : syncCityRules(scenario, next);
 }
 
-function editedAlone(scenario: ScenarioDoc, edit: Edit): Edited {
+function editedAlone(scenario: ScenarioDoc, edit: Edit): EditResult {
   const { commands, config } = scenario;
   switch (edit.do) {
     case 'addZone':
@@ -100,7 +100,7 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): Edited {
     case 'clients':
       return withCluster(scenario, { clientAz: edit.zone });
     case 'leaders':
-      return edit.zone === null && scenario.cluster.placement !== undefined && planOf(scenario) !== null
+      return edit.zone === null && scenario.cluster.placement !== undefined && cityPlanOf(scenario) !== null
         ? setLeaderCity(scenario, null)
         : setLeaderZone(scenario, edit.zone);
     case 'addServer':
@@ -165,11 +165,13 @@ function editedAlone(scenario: ScenarioDoc, edit: Edit): Edited {
     case 'addCommand':
       return commands.length >= LIMITS.commands
         ? 'limit'
-        : { ...scenario, commands: inOrder([...commands, edit.command]) };
+        : { ...scenario, commands: sortCommands([...commands, edit.command]) };
     case 'moveCommand':
       return {
         ...scenario,
-        commands: inOrder(commands.map((each, i) => (i === edit.index ? { ...each, at: edit.at } : each))),
+        commands: sortCommands(
+          commands.map((each, i) => (i === edit.index ? { ...each, at: edit.at } : each)),
+        ),
       };
     case 'removeCommand':
       return withCommands(

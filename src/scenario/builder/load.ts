@@ -1,4 +1,4 @@
-import { qualified } from '../../model/catalogue.ts';
+import { qualifiedTableName } from '../../model/catalogue.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
@@ -10,8 +10,8 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
 import { firstBank, readersOf, withoutReaders } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
-import { changefeedsForLoad } from './changefeeds.ts';
-import { changed, type Edited, withCluster } from './refusal.ts';
+import { fitChangefeedsToWorkload } from './changefeeds.ts';
+import { withFields, type EditResult, withCluster } from './refusal.ts';
 import { withCommands } from './renaming.ts';
 
 export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
@@ -52,7 +52,7 @@ export function bankLoad(threads: number): BankWorkload {
  * Replaces the workload, and adapts the Regions, changefeeds and readers to its keys. The former workload's tables and schema changes are
  * removed.
  */
-export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
+export function setLoad(scenario: ScenarioDoc, load: Load): EditResult {
   const threads = Math.min(withoutReaders(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
   const bank = bankLoad(threads);
@@ -74,7 +74,7 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
       bank,
       ...Object.entries(TABLES).map(([id, pauses]): WorkloadSpec => ({
         ...{ ...DEFAULT_JOURNAL, kind: 'journal', id, threads: 1, startAtUs: START_US },
-        ...{ tables: [qualified(id)], thinkUs: pauses * THINK_US },
+        ...{ tables: [qualifiedTableName(id)], thinkUs: pauses * THINK_US },
       })),
     ],
     ycsb: [
@@ -97,7 +97,7 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
     scenario,
     scenario.commands.map((command) => (command.do === 'ddl' || 'filter' in command ? null : command)),
   );
-  const next = changefeedsForLoad({
+  const next = fitChangefeedsToWorkload({
     ...withCluster(plain, {
       tables: load === 'tables' ? Object.keys(TABLES).map((name) => ({ name })) : undefined,
     }),
@@ -111,7 +111,7 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
 /** Adapts a reader to a new bank: if the bank lacks its accounts, it reads any that the bank has. */
 function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   if (readsProblem(reader, loaded) === null) return reader;
-  return changed(reader, {
+  return withFields(reader, {
     firstAccount: undefined,
     accounts: undefined,
     keys: Math.min(reader.keys, ACCOUNTS),
@@ -124,7 +124,7 @@ function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
   return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
 }
 
-export function setThreads(scenario: ScenarioDoc, threads: number): Edited {
+export function setThreads(scenario: ScenarioDoc, threads: number): EditResult {
   const [spec] = withoutReaders(scenario);
   if (spec === undefined) return 'no-load';
   if (threads < 1 || threads > LIMITS.threads) return 'limit';
@@ -140,7 +140,7 @@ function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
   return { ...spec, threads };
 }
 
-export function setReads(scenario: ScenarioDoc, percent: number): Edited {
+export function setReads(scenario: ScenarioDoc, percent: number): EditResult {
   const [spec] = withoutReaders(scenario);
   if (spec === undefined) return 'no-load';
   if (spec.kind === 'bank') return withFirst(scenario, { ...spec, sumPercent: percent });
@@ -150,7 +150,7 @@ export function setReads(scenario: ScenarioDoc, percent: number): Edited {
 }
 
 /** Splits the keys of the first workload evenly into `count` Regions. A bank gets at least one account for each Region. */
-export function setRegions(scenario: ScenarioDoc, count: number): Edited {
+export function setRegions(scenario: ScenarioDoc, count: number): EditResult {
   if (count < 1 || count > LIMITS.regions) return 'limit';
   const [first] = withoutReaders(scenario);
   const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;

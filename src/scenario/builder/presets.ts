@@ -1,12 +1,12 @@
 import { assert } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG, withSlowStoreEviction } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG, withSlowStoreEviction } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { PRESET_IDS, presetLayout } from '../layouts/presets.ts';
 import { libraryDoc } from '../library/index.ts';
 import { scenarioOf } from '../library/story.ts';
 import { applyEdit, type Edit } from './edits.ts';
-import { changed } from './refusal.ts';
+import { withFields } from './refusal.ts';
 
 export const PRESETS = ['empty', ...PRESET_IDS] as const;
 export type Preset = (typeof PRESETS)[number];
@@ -18,7 +18,7 @@ const EMPTY: ScenarioDoc = scenarioOf({
   title: '',
   shows: '',
   cluster: { azs: [{ id: 'az-1', name: 'AZ 1' }], stores: [{ az: 'az-1' }], replicas: 1, etcd: null },
-  config: withSlowStoreEviction(WATCHABLE_CONFIG),
+  config: withSlowStoreEviction(FAST_TIMERS_CONFIG),
   untilUs: 60 * US_PER_S,
   rate: 0.5,
 });
@@ -65,13 +65,13 @@ function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
  * Returns an editable copy of a library story: the same run under another name, without the captions, which an edit would make untrue. The
  * copy does not stop when its workload ends, since an edit may remove that. Any other document keeps its name and captions.
  */
-export function ownCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
+export function editableCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
   const original = libraryDoc(scenario.id);
   // An edited rehearsal no longer matches its plan, so the plan is dropped.
   if (original === null)
     return scenario.rehearsal === undefined
       ? scenario
-      : changed(scenario, { rehearsal: undefined, beats: [] });
+      : withFields(scenario, { rehearsal: undefined, beats: [] });
   const beats = scenario.beats.filter(
     ({ caption }) => !original.beats.some((beat) => beat.caption === caption),
   );

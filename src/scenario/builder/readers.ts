@@ -1,22 +1,22 @@
 import { must } from '../../base/assert.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { type ReadPolicy, readerProcess } from '../../model/reads.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { TIMER_SETTINGS, timersOf, valueIn } from '../document/timers.ts';
+import { TIMER_SETTINGS, timersOf, timerValueIn } from '../document/timers.ts';
 import { DEFAULT_READS, type ReadsWorkload } from '../workloads/reads.ts';
 import { firstBank, hasReaders, readersOf } from '../workloads/traits.ts';
 import { bankLoad, loadOf, setLoad } from './load.ts';
-import type { Edited, Refusal } from './refusal.ts';
-import { renamed, withCommands } from './renaming.ts';
+import type { EditResult, EditRefusal } from './refusal.ts';
+import { applyRenaming, withCommands } from './renaming.ts';
 
 export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): ZoneId {
   return reader.az ?? cluster.clientAz;
 }
 
 /** Adds a reader that reads from the leader, as TiDB does by default. Also adds a bank workload if there is none. */
-export function addReader(scenario: ScenarioDoc, zone: ZoneId): Edited {
+export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   const next = firstBank(scenario) === undefined ? withBank(scenario) : scenario;
   if (typeof next === 'string') return next;
   if (next.workload.length >= LIMITS.workloads) return 'limit';
@@ -26,23 +26,23 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): Edited {
 }
 
 /** Removes a reader and its commands. The bank workload stays. */
-export function removeReader(scenario: ScenarioDoc, id: string): Edited {
+export function removeReader(scenario: ScenarioDoc, id: string): EditResult {
   const left = withCommands(
     scenario,
     scenario.commands.map((each) => ('reader' in each && each.reader === id ? null : each)),
   );
   return {
-    ...renamed(left, new Map([[readerProcess(id), null]])),
+    ...applyRenaming(left, new Map([[readerProcess(id), null]])),
     workload: scenario.workload.filter((spec) => spec.id !== id),
   };
 }
 
-export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): Edited {
+export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): EditResult {
   return withReader(scenario, id, (reader) => ({ ...reader, az: zone }));
 }
 
 /** Changes a reader's read policy. A bounded read needs a staleness above 0. */
-export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial<ReadPolicy>): Edited {
+export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial<ReadPolicy>): EditResult {
   return withReader(scenario, id, (reader) => {
     const next = { ...reader, ...change };
     if (next.stalenessUs > 0) return next;
@@ -51,7 +51,7 @@ export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial
 }
 
 /** Adds a bank workload. It replaces a workload that the builder can recreate, and runs alongside one that it cannot. */
-function withBank(scenario: ScenarioDoc): Edited {
+function withBank(scenario: ScenarioDoc): EditResult {
   if (loadOf(scenario) !== null) return setLoad(scenario, 'bank');
   return { ...scenario, workload: [...scenario.workload, { ...bankLoad(1), id: freeId(scenario, 'bank-') }] };
 }
@@ -72,18 +72,18 @@ function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
 function withTimersOfReads(scenario: ScenarioDoc): ScenarioDoc {
   const { config } = scenario;
   const areUnset = TIMER_SETTINGS.filter(({ group }) => group === 'reads').every(
-    (setting) => valueIn(config, setting) === setting.real,
+    (setting) => timerValueIn(config, setting) === setting.real,
   );
   return areUnset && !hasReaders(scenario) && timersOf(scenario).timers === 'watchable'
-    ? { ...scenario, config: { ...config, reads: WATCHABLE_CONFIG.reads } }
+    ? { ...scenario, config: { ...config, reads: FAST_TIMERS_CONFIG.reads } }
     : scenario;
 }
 
 function withReader(
   scenario: ScenarioDoc,
   id: string,
-  change: (reader: ReadsWorkload) => ReadsWorkload | Refusal,
-): Edited {
+  change: (reader: ReadsWorkload) => ReadsWorkload | EditRefusal,
+): EditResult {
   const reader = must(
     readersOf(scenario).find((each) => each.id === id),
     `reader ${id}`,

@@ -1,7 +1,7 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
 /** Why the builder refuses an edit. The page has a sentence for each reason. */
-export type Refusal =
+export type EditRefusal =
   | 'limit'
   | 'last-zone'
   | 'too-few-stores'
@@ -23,19 +23,19 @@ export type Refusal =
   | 'no-load'
   | 'fixed-mix';
 
-export type Edited = ScenarioDoc | Refusal;
+export type EditResult = ScenarioDoc | EditRefusal;
 
 /** Changes to an object's fields. `undefined` removes a field, since a document has no such values. */
 type Changes<T> = {
   readonly [Field in keyof T]?: undefined extends T[Field] ? T[Field] | undefined : T[Field];
 };
 
-export function changed<T extends object>(value: T, changes: Changes<T>): T {
+export function withFields<T extends object>(value: T, changes: Changes<T>): T {
   return Object.fromEntries(
     Object.entries({ ...value, ...changes }).filter(([, field]) => field !== undefined),
   ) as T;
 }
 
 export function withCluster(scenario: ScenarioDoc, changes: Changes<ClusterSpec>): ScenarioDoc {
-  return { ...scenario, cluster: changed(scenario.cluster, changes) };
+  return { ...scenario, cluster: withFields(scenario.cluster, changes) };
 }

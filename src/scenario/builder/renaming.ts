@@ -1,4 +1,4 @@
-import { DECLARATIONS } from '../../model/actions/index.ts';
+import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { Params } from '../../model/actions/declaration.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 
@@ -6,7 +6,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 export type Renaming = ReadonlyMap<string, string | null>;
 
 /** Returns the renaming after processes are removed. Processes are named by their list index, so those after a removed one move up. */
-export function afterRemoving(
+export function renamingAfterRemoval(
   count: number,
   isRemoved: (index: number) => boolean,
   nameOf: (index: number) => string,
@@ -16,7 +16,7 @@ export function afterRemoving(
 }
 
 /** Applies a renaming to a scenario's commands, so that they still mean the same processes. Commands about a removed process are dropped. */
-export function renamed(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
+export function applyRenaming(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
   return withCommands(
     scenario,
     scenario.commands.map((command) => renamedCommand(command, names)),
@@ -43,7 +43,7 @@ export function withCommands(
 }
 
 function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioCommand | null {
-  const params: Params = DECLARATIONS[command.do].params;
+  const params: Params = ACTION_DECLARATIONS[command.do].params;
   const rename = (value: unknown): unknown =>
     typeof value === 'string' && names.has(value) ? names.get(value) : value;
   const zone = (value: unknown): unknown => (names.get(`az:${String(value)}`) === null ? null : value);

@@ -2,10 +2,10 @@ import { type ZoneId, captureProcess } from '../../model/ids.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
-import { cityOfZone, freeCity, moveToCity, withCityNames } from './cities.ts';
-import { withDistances, zonesOf } from './distances.ts';
-import { changed, type Edited, withCluster } from './refusal.ts';
-import { afterRemoving, renamed } from './renaming.ts';
+import { cityOfZone, unusedCityName, moveToCity, withCityNames } from './cities.ts';
+import { withDistances, upstreamZones } from './distances.ts';
+import { withFields, type EditResult, withCluster } from './refusal.ts';
+import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
 
 /** The kinds of servers that the builder can add. A `learner` is a store that holds a learner of every Region. */
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
@@ -19,13 +19,13 @@ export function pdZones({ pd }: ClusterSpec): readonly ZoneId[] {
 export function addZone(
   scenario: ScenarioDoc,
   city = cityOfZone(scenario, scenario.cluster.clientAz),
-): Edited {
+): EditResult {
   const { azs: zones, clientAz: clientZone } = scenario.cluster;
   if (zones.length >= LIMITS.azs) return 'limit';
-  let number = zonesOf(scenario.cluster).length + 1;
+  let number = upstreamZones(scenario.cluster).length + 1;
   while (zones.some(({ id }) => id === `az-${number}`)) number++;
   const id = `az-${number}`;
-  const last = zones.findIndex((zone) => zone === zonesOf(scenario.cluster).at(-1));
+  const last = zones.findIndex((zone) => zone === upstreamZones(scenario.cluster).at(-1));
   const name = nextName(zones, zones[last]?.name ?? '', number, city);
   const grown = withCluster(scenario, { azs: zones.toSpliced(last + 1, 0, { id, name }) });
   const placed = withDistances(grown, (a, b) => {
@@ -38,9 +38,9 @@ export function addZone(
 }
 
 /** Adds a city with one zone. */
-export function addCity(scenario: ScenarioDoc): Edited {
+export function addCity(scenario: ScenarioDoc): EditResult {
   const named = withCityNames(scenario);
-  return addZone(named, freeCity(named));
+  return addZone(named, unusedCityName(named));
 }
 
 /** Returns the name of a new zone: "Data centre 4" after "Data centre 3". Names such as "A1" are numbered within their city. */
@@ -54,14 +54,14 @@ function nextName(zones: ClusterSpec['azs'], last: string, number: number, city:
 }
 
 /** Removes a zone and its servers. Its readers, and servers that the cluster cannot do without, move to the first remaining zone. */
-export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
+export function removeZone(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   const { azs: zones, stores, captures, etcd, clientAz: clientZone, recovery } = scenario.cluster;
-  const home = zonesOf(scenario.cluster).find(({ id }) => id !== zone)?.id;
+  const home = upstreamZones(scenario.cluster).find(({ id }) => id !== zone)?.id;
   if (home === undefined) return 'last-zone';
   const moved = (id: ZoneId): ZoneId => (id === zone ? home : id);
   const members = pdZones(scenario.cluster);
   const isAll = (ids: readonly ZoneId[]) => ids.length > 0 && ids.every((id) => id === zone);
-  const steps: readonly ((from: ScenarioDoc) => Edited)[] = [
+  const steps: readonly ((from: ScenarioDoc) => EditResult)[] = [
     (from) => removeStores(from, (i) => stores[i]?.az === zone),
     (from) =>
       isAll(captures.map((capture) => capture.az))
@@ -72,7 +72,7 @@ export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
         ? withCluster(from, { pd: { ...from.cluster.pd, az: home, otherAzs: members.slice(1).map(moved) } })
         : removePdMembers(from, (i) => members[i] === zone),
     (from) =>
-      withCluster(renamed(from, new Map([[`az:${zone}`, null]])), {
+      withCluster(applyRenaming(from, new Map([[`az:${zone}`, null]])), {
         azs: zones.filter(({ id }) => id !== zone),
         etcd: etcd === null ? null : { az: moved(etcd.az) },
         clientAz: moved(clientZone),
@@ -86,10 +86,10 @@ export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
     }),
     (from) => withDistances(from, (a, b) => roundTripUs(scenario, a, b)),
   ];
-  return steps.reduce<Edited>((from, step) => (typeof from === 'string' ? from : step(from)), scenario);
+  return steps.reduce<EditResult>((from, step) => (typeof from === 'string' ? from : step(from)), scenario);
 }
 
-export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId): Edited {
+export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId): EditResult {
   const { stores, captures, pd } = scenario.cluster;
   if (kind === 'capture')
     return captures.length >= LIMITS.captures
@@ -99,7 +99,7 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
     return pdZones(scenario.cluster).length >= LIMITS.pdMembers
       ? 'limit'
       : withCluster(scenario, {
-          pd: changed(pd, {
+          pd: withFields(pd, {
             otherAzs: [...pd.otherAzs, zone],
             // The new member gets the priority of a member in the same zone, or else the lowest.
             priorities: pd.priorities && [
@@ -115,7 +115,7 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
 }
 
 /** Removes a server. `index` is its position in `stores`, in `captures` or among PD's members. */
-export function removeServer(scenario: ScenarioDoc, kind: ServerKind, index: number): Edited {
+export function removeServer(scenario: ScenarioDoc, kind: ServerKind, index: number): EditResult {
   const removers = {
     store: removeStores,
     learner: removeStores,
@@ -125,7 +125,7 @@ export function removeServer(scenario: ScenarioDoc, kind: ServerKind, index: num
   return removers[kind](scenario, (i) => i === index);
 }
 
-export function setReplicas(scenario: ScenarioDoc, replicas: number): Edited {
+export function setReplicas(scenario: ScenarioDoc, replicas: number): EditResult {
   if (scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (replicas < 1 || replicas > LIMITS.replicas) return 'limit';
   if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
@@ -135,47 +135,50 @@ export function setReplicas(scenario: ScenarioDoc, replicas: number): Edited {
 }
 
 /** Sets the zone that should have the leaders; null lets them be anywhere. */
-export function setLeaderZone(scenario: ScenarioDoc, zone: ZoneId | null): Edited {
+export function setLeaderZone(scenario: ScenarioDoc, zone: ZoneId | null): EditResult {
   if (zone !== null && scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (zone !== null && !votingStores(scenario.cluster.stores).some((store) => store.az === zone))
     return 'no-voter-there';
   return withCluster(scenario, { leaderAz: zone ?? undefined });
 }
 
-function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {
   const { replicas, leaderAz: leaderZone } = scenario.cluster;
   const stores = scenario.cluster.stores.filter((_, i) => !isRemoved(i));
   if (stores.length === scenario.cluster.stores.length) return scenario;
   const voting = votingStores(stores);
   if (voting.length < replicas) return 'too-few-stores';
-  const names = afterRemoving(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
-  return withCluster(renamed(scenario, names), {
+  const names = renamingAfterRemoval(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
+  return withCluster(applyRenaming(scenario, names), {
     stores,
     regions: undefined,
     leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
   });
 }
 
-function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {
   const { captures, changefeeds } = scenario.cluster;
   const left = captures.filter((_, i) => !isRemoved(i));
   if (left.length === 0 && changefeeds.length > 0) return 'last-capture';
-  return withCluster(renamed(scenario, afterRemoving(captures.length, isRemoved, captureProcess)), {
-    captures: left,
-  });
+  return withCluster(
+    applyRenaming(scenario, renamingAfterRemoval(captures.length, isRemoved, captureProcess)),
+    {
+      captures: left,
+    },
+  );
 }
 
-function removePdMembers(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): Edited {
+function removePdMembers(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {
   const members = pdZones(scenario.cluster);
   const [zone, ...otherZones] = members.filter((_, i) => !isRemoved(i));
   if (zone === undefined) return 'last-pd';
   const priorities = scenario.cluster.pd.priorities?.filter((_, i) => !isRemoved(i));
   return withCluster(
-    renamed(
+    applyRenaming(
       scenario,
-      afterRemoving(members.length, isRemoved, (i) => `pd-${i + 1}`),
+      renamingAfterRemoval(members.length, isRemoved, (i) => `pd-${i + 1}`),
     ),
-    { pd: changed(scenario.cluster.pd, { az: zone, otherAzs: otherZones, priorities }) },
+    { pd: withFields(scenario.cluster.pd, { az: zone, otherAzs: otherZones, priorities }) },
   );
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { aStoreDies } from '../library/a-store-dies.ts';
-import { withinHorizon } from './captions.ts';
+import { clipCaptionTimes } from './captions.ts';
 
 const clicked = { ...aStoreDies, beats: [], commands: [{ at: US_PER_S, do: 'continueRun' } as const] };
 const times = (at: readonly (number | null)[], reached: number) => ({
@@ -15,5 +15,5 @@ test.each([
   ['goes further after each stop', times([120, 65, null], 183), times([120, 65, null], 183)],
   ['ignores what a seek has seen beyond it', times([10, 75], Infinity), times([10, null], Infinity)],
 ])('the search for captions %s', (_, found, counted) => {
-  expect(withinHorizon(clicked, found)).toEqual(counted);
+  expect(clipCaptionTimes(clicked, found)).toEqual(counted);
 });

@@ -2,12 +2,12 @@ import type { CaptionTimes } from '../../model/experiment.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { aftermathUs, isContinuation } from './continuation.ts';
+import { settleTimeUs, isContinuation } from './continuation.ts';
 import type { Beat, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
 /**
- * How many `aftermathUs` periods a caption's event is awaited. That is 64 s on fast timers, or five minutes of watching at the default
+ * How many `settleTimeUs` periods a caption's event is awaited. That is 64 s on fast timers, or five minutes of watching at the default
  * speed.
  */
 const AWAITED_AFTERMATHS = 8;
@@ -44,7 +44,7 @@ export function matchesPattern(
 }
 
 /** Returns the time at which a caption is shown; null while that is not known. */
-export function momentOf({ id, on }: Beat, marks: readonly MarkRow[]): SimTime | null {
+export function captionTimeOf({ id, on }: Beat, marks: readonly MarkRow[]): SimTime | null {
   return 'at' in on ? on.at : (marks.find(({ beat }) => beat === id)?.at ?? null);
 }
 
@@ -57,8 +57,8 @@ export function captionHorizon(
   moments: readonly (SimTime | null)[],
 ): SimTime {
   if (!commands.some(isContinuation)) return Infinity;
-  const waitUs = AWAITED_AFTERMATHS * aftermathUs(config);
-  let last = Math.max(commands.at(-1)?.at ?? 0, ...beats.map((beat) => momentOf(beat, []) ?? 0));
+  const waitUs = AWAITED_AFTERMATHS * settleTimeUs(config);
+  let last = Math.max(commands.at(-1)?.at ?? 0, ...beats.map((beat) => captionTimeOf(beat, []) ?? 0));
   for (const at of moments.map((each) => each ?? 0).sort((a, b) => a - b))
     if (at <= last + waitUs) last = Math.max(last, at);
   return last + waitUs;
@@ -68,7 +68,7 @@ export function captionHorizon(
  * Ends the search for caption times at `captionHorizon`. Events found after it are discarded, so that the document alone decides where a
  * lesson stops.
  */
-export function withinHorizon(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
+export function clipCaptionTimes(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
   const horizon = captionHorizon(run, times.at);
   if (times.reached < horizon) return times;
   return { at: times.at.map((at) => (at !== null && at <= horizon ? at : null)), reached: Infinity };

@@ -1,6 +1,6 @@
 import type { ZoneId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
-import { FAR_US, roundTripUs } from './distances.ts';
+import { CROSS_CITY_MIN_US, roundTripUs } from './distances.ts';
 import type { ClusterSpec, ScenarioDoc, StoreSpec } from './document.ts';
 
 export interface City {
@@ -17,7 +17,7 @@ export function citiesOf(scenario: ScenarioDoc): City[] {
   const { azs } = scenario.cluster;
   const cityOf = new Map(azs.flatMap(({ id, city }) => (city === undefined ? [] : [[id, city] as const])));
   for (const { id } of azs) {
-    const near = [...cityOf].find(([zone]) => roundTripUs(scenario, id, zone) < FAR_US)?.[1];
+    const near = [...cityOf].find(([zone]) => roundTripUs(scenario, id, zone) < CROSS_CITY_MIN_US)?.[1];
     const city = cityOf.get(id) ?? near ?? id;
     cityOf.set(id, city);
     cities.set(city, [...(cities.get(city) ?? []), id]);
@@ -26,7 +26,11 @@ export function citiesOf(scenario: ScenarioDoc): City[] {
 }
 
 /** A store's own labels, and the city of its zone if that names one. */
-export function labelsIn({ azs }: ClusterSpec, zone: ZoneId, own: Labels | undefined): Labels | undefined {
+export function labelsWithCity(
+  { azs }: ClusterSpec,
+  zone: ZoneId,
+  own: Labels | undefined,
+): Labels | undefined {
   const city = azs.find(({ id }) => id === zone)?.city;
   return city === undefined ? own : { city, ...own };
 }
@@ -34,7 +38,7 @@ export function labelsIn({ azs }: ClusterSpec, zone: ZoneId, own: Labels | undef
 /** Returns a cluster's stores as PD sees them, with the `city` label of their zones. */
 export function storesWithCities(cluster: ClusterSpec): StoreSpec[] {
   return cluster.stores.map((store) => {
-    const labels = labelsIn(cluster, store.az, store.labels);
+    const labels = labelsWithCity(cluster, store.az, store.labels);
     return labels === undefined ? store : { ...store, labels };
   });
 }

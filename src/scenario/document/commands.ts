@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /** Sorts commands by time. Those with the same time keep the order in which they were written. */
-export function inOrder(commands: readonly ScenarioCommand[]): ScenarioCommand[] {
+export function sortCommands(commands: readonly ScenarioCommand[]): ScenarioCommand[] {
   return commands.toSorted((a, b) => a.at - b.at);
 }
 
@@ -32,17 +32,20 @@ export function isNotIn(commands: readonly ScenarioCommand[]): (command: Scenari
 }
 
 /** The original run, before a visitor's changes, for which a scenario's captions were written. */
-export interface Original extends ScenarioDoc {
+export interface OriginalScenario extends ScenarioDoc {
   /** The commands that no visitor added; by default the scenario's own. A link from an earlier release has that release's script. */
   readonly script?: readonly ScenarioCommand[];
 }
 
 /** Returns a test for whether a visitor added a command. While the original is unknown, it is false for all. */
-export function isAddedTo(original: Original | null): (command: ScenarioCommand) => boolean {
+export function isAddedTo(original: OriginalScenario | null): (command: ScenarioCommand) => boolean {
   return original === null ? () => false : isNotIn(original.script ?? original.commands);
 }
 
-export function clickIndexes(commands: readonly ScenarioCommand[], original: Original): number[] {
+export function addedCommandIndexes(
+  commands: readonly ScenarioCommand[],
+  original: OriginalScenario,
+): number[] {
   const isAdded = isAddedTo(original);
   return commands.flatMap((command, index) => (isAdded(command) ? [index] : []));
 }

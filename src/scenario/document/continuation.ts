@@ -30,22 +30,22 @@ export function keepsFromDraining(command: ScenarioCommand): boolean {
 }
 
 /** Returns the end time of an interactive run. A continued run lasts as long as possible, since the user ends it by leaving. */
-export function openEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
+export function interactiveEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
   return commands.some(isContinuation) ? LIMITS.untilUs : untilUs;
 }
 
 /** Returns the end time of a headless run. A continued run ends soon after its last command and `moment`. */
-export function batchEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
+export function headlessEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
   if (!commands.some(isContinuation)) return untilUs;
 
-  return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + aftermathUs(config));
+  return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + settleTimeUs(config));
 }
 
 /** Returns the time that a link to a continued run must name, so that a headless replay ends at its `untilUs`. Null for any other run. */
-export function momentForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
-  return commands.some(isContinuation) ? Math.max(0, untilUs - aftermathUs(config)) : null;
+export function linkTimeForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
+  return commands.some(isContinuation) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
 }
 
-export function aftermathUs({ raft }: ScenarioDoc['config']): number {
+export function settleTimeUs({ raft }: ScenarioDoc['config']): number {
   return Math.max(AFTERMATH_MIN_US, AFTERMATH_ELECTIONS * raft.electionTicks * raft.tickUs);
 }

@@ -13,7 +13,7 @@ export const DEFAULT_CONFIG: SystemConfig = valuesOf('real');
  * keeps the ratios that the protocols depend on (lease below the shortest election timeout, safe interval as long as the causal cache is
  * ahead). A story that uses them says so.
  */
-export const WATCHABLE_CONFIG: SystemConfig = valuesOf('watchable');
+export const FAST_TIMERS_CONFIG: SystemConfig = valuesOf('watchable');
 
 function valuesOf(which: 'real' | 'watchable'): SystemConfig {
   const groups = Object.entries(SETTINGS).map(([server, settings]) => {

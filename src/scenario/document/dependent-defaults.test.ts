@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 import { parseScenario } from './parse.ts';
 import { toSparse } from './sparse.ts';
 
 test.each([
-  [{ keepaliveTimeoutUs: 1_300_000 }, WATCHABLE_CONFIG.net],
+  [{ keepaliveTimeoutUs: 1_300_000 }, FAST_TIMERS_CONFIG.net],
   [{ keepaliveTimeoutUs: 8_000_000 }, DEFAULT_CONFIG.net],
-  [{ keepaliveTimeoutUs: 1_300_000, connectTimeoutUs: 5_000_000 }, WATCHABLE_CONFIG.net],
+  [{ keepaliveTimeoutUs: 1_300_000, connectTimeoutUs: 5_000_000 }, FAST_TIMERS_CONFIG.net],
 ])('the handshakes of %j follow its keepalive, and it is saved as it was written', (net, others) => {
   const written = { v: 1, id: 'old', config: { net } };
   const parsed = parseScenario(written);

@@ -1,5 +1,5 @@
 import type { NetConfig, PdConfig, SystemConfig } from '../../model/config.ts';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 
 /*
  * Some timers default to their fast value if a related timer is fast, and otherwise to that of production. Documents on fast timers
@@ -8,9 +8,9 @@ import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
 
 /** Returns the default handshake timers: the fast ones if the keepalive is fast, otherwise those of production. */
 export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<NetConfig> {
-  const isFast = keepaliveTimeoutUs <= WATCHABLE_CONFIG.net.keepaliveTimeoutUs;
+  const isFast = keepaliveTimeoutUs <= FAST_TIMERS_CONFIG.net.keepaliveTimeoutUs;
   const { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs } = (
-    isFast ? WATCHABLE_CONFIG : DEFAULT_CONFIG
+    isFast ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG
   ).net;
   return { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs };
 }
@@ -20,8 +20,8 @@ export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<Ne
  * clusters set their own.
  */
 function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {
-  const isFast = storeDisconnectedUs <= WATCHABLE_CONFIG.pd.storeDisconnectedUs;
-  return { scheduleIntervalUs: (isFast ? WATCHABLE_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
+  const isFast = storeDisconnectedUs <= FAST_TIMERS_CONFIG.pd.storeDisconnectedUs;
+  return { scheduleIntervalUs: (isFast ? FAST_TIMERS_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
 }
 
 /** Returns the default settings for a document with this configuration, which are those that it may omit. */

@@ -1,10 +1,10 @@
 import type { ZoneId } from '../../model/ids.ts';
-import { WAITS_US } from '../../model/journal.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /** The round trip below which two zones count as one city, and the page does not mention their distance. */
-export const FAR_US = 5_000;
+export const CROSS_CITY_MIN_US = 5_000;
 
 export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: ZoneId): number {
   if (a === b) return 2 * config.net.intraAzUs;
@@ -21,8 +21,9 @@ export function farthestUs({ cluster }: ScenarioDoc): number {
  * Returns the latency above which a write has waited for something other than distance. A raw write needs two round trips: to its leader,
  * and from there to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
-export function waitsUsOf(scenario: ScenarioDoc): number {
+export function waitThresholdUs(scenario: ScenarioDoc): number {
   return (
-    scenario.waitsUs ?? WAITS_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)
+    scenario.waitsUs ??
+    WAIT_THRESHOLD_US + farthestUs(scenario) * (scenario.workload.every(writesRawKeys) ? 2 : 8)
   );
 }

@@ -4,7 +4,7 @@ import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { Isolation, PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import type { DiskSpec, StoreLimits } from '../../model/placement/store-spec.ts';
-import type { Precautions } from '../../model/recovery.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import type { RehearsalSpec } from '../../model/rehearsal.ts';
 import type { LoweredLimits } from '../../model/server-limits.ts';
 import type { TraceKind } from '../../model/trace.ts';
@@ -209,7 +209,7 @@ export interface RegionSpec {
   readonly standsFor?: number;
 }
 
-export interface ChangefeedSpec extends Precautions {
+export interface ChangefeedSpec extends DisasterRecoverySpec {
   /** The changefeed's name in actions and reports. */
   readonly id: string;
   /** When the changefeed is created; 0: at the start. */

@@ -4,7 +4,7 @@ import type { ScenarioCommand, ScenarioDoc } from './document.ts';
  * Returns the commands of a script that move the data to the downstream cluster, each of which depends on the one before. A drill is not
  * included.
  */
-export function endingOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
+export function migrationCommandsOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
   const disaster = commands.find((command) => command.do === 'disaster')?.at ?? Infinity;
   return commands.filter((command) => {
     if (command.at > untilUs) return false;

@@ -1,4 +1,4 @@
-import { initialTables, qualified } from '../../model/catalogue.ts';
+import { initialTables, qualifiedTableName } from '../../model/catalogue.ts';
 import { filterAccepts, splitRules } from '../../model/table-filter.ts';
 import type { ScenarioDoc } from './document.ts';
 
@@ -10,7 +10,7 @@ export function filterWarnings(
   const names = [
     ...initialTables(cluster.tables).map(({ name }) => name),
     ...commands.flatMap((each) =>
-      each.do === 'ddl' ? (each.to ?? each.table).split(',').map(qualified) : [],
+      each.do === 'ddl' ? (each.to ?? each.table).split(',').map(qualifiedTableName) : [],
     ),
   ];
   const choosesNone = (rules: readonly string[]) => !names.some((name) => filterAccepts(rules, name));

@@ -7,7 +7,7 @@ export function isImported(scenario: ScenarioDoc | null): boolean {
 }
 
 /** Returns how many real Regions a Region of the run represents. One that a split created counts as one. */
-export function weightOf({ cluster }: ScenarioDoc, region: RegionId): number {
+export function realRegionCountOf({ cluster }: ScenarioDoc, region: RegionId): number {
   return cluster.regions?.[region - 1]?.standsFor ?? 1;
 }
 

@@ -6,7 +6,7 @@ import type { ClusterSpec } from './document.ts';
  * Places the servers that a document does not place itself. They are in the default zones, or, if the document has other zones, in those in
  * their order.
  */
-export function inOwnZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
+export function placeDefaultsInZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
   const { azs: zones, stores, pd, etcd, clientAz: clientZone } = cluster;
   const own = (zone: ZoneId): ZoneId => {
     if (zones.some(({ id }) => id === zone)) return zone;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
+import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 import { libraryList } from '../library/index.ts';
-import { paceOf } from './pace.ts';
+import { configDeviationsOf } from './pace.ts';
 
 test('the real settings depart from nothing', () => {
-  expect(paceOf(DEFAULT_CONFIG)).toEqual({ factor: 1, departures: [] });
+  expect(configDeviationsOf(DEFAULT_CONFIG)).toEqual({ factor: 1, departures: [] });
 });
 
 test('a story’s clocks are compared with the real ones, one by one', () => {
-  const { factor, departures } = paceOf(WATCHABLE_CONFIG);
+  const { factor, departures } = configDeviationsOf(FAST_TIMERS_CONFIG);
   expect(factor).toBe(10);
   expect(departures).toContainEqual({ path: 'config.raft.tickUs', real: 1_000_000, here: 100_000 });
   expect(departures).toContainEqual({ path: 'config.raft.hibernate', real: true, here: false });

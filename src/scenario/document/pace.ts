@@ -2,25 +2,25 @@ import type { SystemConfig } from '../../model/config.ts';
 import { DEFAULT_CONFIG } from './defaults.ts';
 
 /** A setting in which a document differs from the real systems. Durations are in µs, as their names say. */
-export interface Departure {
+export interface SettingDeviation {
   /** The setting's path as for `--set`, such as `config.raft.tickUs`. */
   readonly path: string;
   readonly real: number | boolean | string;
   readonly here: number | boolean | string;
 }
 
-export interface Pace {
+export interface ConfigDeviations {
   /** The median speedup of the timers that are faster than in production; 1 if none is. */
   readonly factor: number;
   /** The changed settings: durations first, then the others, each in the order of the configuration. */
-  readonly departures: readonly Departure[];
+  readonly departures: readonly SettingDeviation[];
 }
 
 /** What a document's settings change about the real systems' defaults, above all how fast its clocks run. */
-export function paceOf(config: SystemConfig): Pace {
+export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
   const departures = Object.entries(DEFAULT_CONFIG).flatMap(([room, standard]: [string, object]) => {
     const own: object = config[room as keyof SystemConfig];
-    return Object.entries(standard).flatMap(([name, real]: [string, unknown]): Departure[] => {
+    return Object.entries(standard).flatMap(([name, real]: [string, unknown]): SettingDeviation[] => {
       const here: unknown = name in own ? own[name as keyof typeof own] : real;
       if (!isScalar(real) || !isScalar(here) || real === here) return [];
       return [{ path: `config.${room}.${name}`, real, here }];
@@ -41,7 +41,7 @@ export function paceOf(config: SystemConfig): Pace {
   };
 }
 
-export function isDuration({ path }: Departure): boolean {
+export function isDuration({ path }: SettingDeviation): boolean {
   return path.endsWith('Us');
 }
 

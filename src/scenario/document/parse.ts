@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { show } from '../../model/arguments.ts';
+import { formatArgument } from '../../model/arguments.ts';
 import { SECRET_REFUSED } from '../../model/secrets.ts';
 import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { parseJson } from './json.ts';
-import { inOrder } from './commands.ts';
+import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { withDependentDefaults } from './dependent-defaults.ts';
-import { inOwnZones } from './own-zones.ts';
-import { issueLine } from './schema-parts.ts';
+import { placeDefaultsInZones } from './own-zones.ts';
+import { formatIssue } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';
 import { upgrade } from './upgrades.ts';
@@ -24,17 +24,22 @@ export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: r
  */
 export function parseScenario(json: unknown): ParsedScenario {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
-    return fail(`scenario: expected an object such as {"v": 1, "id": "my-run"}, got ${show(json)}`);
+    return fail(`scenario: expected an object such as {"v": 1, "id": "my-run"}, got ${formatArgument(json)}`);
   }
   const { value, dropped } = dropSecrets(Object.fromEntries(Object.entries(json)));
   const upgraded = upgrade(value);
   if (!upgraded.ok) return upgraded;
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
-  if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
+  if (!parsed.success) return fail(formatIssue(parsed.issues[0], 'scenario', fieldNames()));
   const { $schema: _, ...fields } = parsed.output;
-  const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
+  const cluster = placeDefaultsInZones(parsed.output.cluster, upgraded.value['cluster']);
   const config = withDependentDefaults(parsed.output.config, upgraded.value['config']);
-  const scenario: ScenarioDoc = { ...fields, cluster, config, commands: inOrder(parsed.output.commands) };
+  const scenario: ScenarioDoc = {
+    ...fields,
+    cluster,
+    config,
+    commands: sortCommands(parsed.output.commands),
+  };
   const problem = validate(scenario);
   if (problem !== null) return fail(problem);
   return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };

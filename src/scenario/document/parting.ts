@@ -1,15 +1,17 @@
 import { samePlain } from '../../base/same.ts';
-import { OBSERVED_US } from '../../model/experiment.ts';
+import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { firstDifference, inOrder } from './commands.ts';
+import { firstDifference, sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /** The first moment at which the runs of two scenarios can differ; Infinity if they never do. */
-export function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
+export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
   const rest = (scenario: ScenarioDoc) => ({ ...scenario, commands: [], id: '', title: '' });
-  return samePlain(rest(a), rest(b)) ? firstDifference(inOrder(a.commands), inOrder(b.commands)) : 0;
+  return samePlain(rest(a), rest(b))
+    ? firstDifference(sortCommands(a.commands), sortCommands(b.commands))
+    : 0;
 }
 
 /**
@@ -17,6 +19,6 @@ export function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
  * more would happen.
  */
 export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
-  const from = partingOf(a, b);
-  return !atRest && from !== Infinity && atMs * US_PER_MS - from < OBSERVED_US;
+  const from = firstDivergenceOf(a, b);
+  return !atRest && from !== Infinity && atMs * US_PER_MS - from < MIN_OBSERVATION_US;
 }

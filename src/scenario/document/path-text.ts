@@ -10,7 +10,7 @@ export function pathText(path: readonly unknown[]): string {
 
 export type Path = readonly (string | number)[];
 
-export function expected(path: Path, what: string, got: unknown): string {
+export function expectedError(path: Path, what: string, got: unknown): string {
   return `${pathText(path)}: expected ${what}, got ${JSON.stringify(got)}`;
 }
 

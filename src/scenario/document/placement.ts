@@ -5,7 +5,7 @@ import { buildRuleList, defaultRule, leaderZoneRules } from '../../model/placeme
 import type { ClusterSpec, StoreSpec } from './document.ts';
 
 /** Returns the store with its zone added to its labels. */
-export function labelled<S extends Pick<StoreSpec, 'az' | 'labels'>>(store: S): S & Labelled {
+export function withZoneLabel<S extends Pick<StoreSpec, 'az' | 'labels'>>(store: S): S & Labelled {
   return { ...store, labels: { ...store.labels, zone: store.az } };
 }
 
@@ -16,7 +16,7 @@ export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
 }
 
 /** Returns the initial placement rules, over encoded keys; null if the document says nothing about placement. */
-export function firstRules(cluster: ClusterSpec): RuleList | null {
+export function initialPlacementRules(cluster: ClusterSpec): RuleList | null {
   const { placement, leaderAz: leaderZone, replicas, stores } = cluster;
   if (placement?.rules !== undefined) {
     const encoded = (key = ''): string => (key === '' ? '' : encodeRawKey(key));
@@ -36,7 +36,7 @@ export function firstRules(cluster: ClusterSpec): RuleList | null {
   )
     return null;
   const usual = defaultRule(replicas, isolationOf(cluster));
-  const voting = stores.filter(({ learners }) => learners !== true).map(labelled);
+  const voting = stores.filter(({ learners }) => learners !== true).map(withZoneLabel);
   return [
     { startKey: '', rules: leaderZone === undefined ? [usual] : leaderZoneRules(leaderZone, usual, voting) },
   ];

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { show } from '../../model/arguments.ts';
-import { whyNoRule } from '../../model/table-filter.ts';
+import { formatArgument } from '../../model/arguments.ts';
+import { filterRuleError } from '../../model/table-filter.ts';
 import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
 import { pathText } from './path-text.ts';
@@ -27,7 +27,7 @@ export function scalar<T extends string | number | boolean>(
     v.rawTransform<unknown, T>(({ dataset, addIssue, NEVER }) => {
       const value = read(dataset.value);
       if (value !== undefined) return value;
-      addIssue({ message: `expected ${expected}, got ${show(dataset.value)}` });
+      addIssue({ message: `expected ${expected}, got ${formatArgument(dataset.value)}` });
       return NEVER;
     }),
   );
@@ -175,25 +175,29 @@ export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
 
 /** The schema of a list of rules that choose tables by name. */
 export const filterRules = /* @__PURE__ */ list(
-  /* @__PURE__ */ withRules(text(LIMITS.nameChars), (rule) => [rule]),
+  /* @__PURE__ */ withFilterRuleCheck(text(LIMITS.nameChars), (rule) => [rule]),
   LIMITS.filterRules,
   1,
 );
 
 /** Extends a text schema with a check that everything `rulesOf` extracts is a valid table filter rule. */
 /* @__NO_SIDE_EFFECTS__ */
-export function withRules(schema: ReturnType<typeof text>, rulesOf: (text: string) => readonly string[]) {
+export function withFilterRuleCheck(
+  schema: ReturnType<typeof text>,
+  rulesOf: (text: string) => readonly string[],
+) {
   return v.pipe(
     schema,
     v.rawCheck(({ dataset, addIssue }) => {
-      const wrong = dataset.typed ? rulesOf(dataset.value).find(whyNoRule) : undefined;
-      if (wrong !== undefined) addIssue({ message: `expected ${whyNoRule(wrong)}, got ${show(wrong)}` });
+      const wrong = dataset.typed ? rulesOf(dataset.value).find(filterRuleError) : undefined;
+      if (wrong !== undefined)
+        addIssue({ message: `expected ${filterRuleError(wrong)}, got ${formatArgument(wrong)}` });
     }),
   );
 }
 
 /** Formats the first issue of a failed parse as one line: `cluster.stores[1].az: expected …, got …`. */
-export function issueLine(
+export function formatIssue(
   issue: v.BaseIssue<unknown>,
   root: string,
   fieldNames: readonly string[] = [],
@@ -208,12 +212,12 @@ export function issueLine(
     return `${where}: there is no such field${typeof unknown === 'string' ? didYouMean(unknown, fieldNames) : ''}`;
   }
   if (issue.type === 'union')
-    return `${where}: expected {"at": …} or {"kind": …, "nth": …} with valid values, got ${show(issue.input)}`;
+    return `${where}: expected {"at": …} or {"kind": …, "nth": …} with valid values, got ${formatArgument(issue.input)}`;
   if (issue.input === undefined && issue.kind === 'schema') return `${where}: required, but missing`;
   if (issue.type === 'variant')
-    return `${where}: expected one of ${alternatives(issue.expected)}, got ${show(issue.input)}`;
+    return `${where}: expected one of ${alternatives(issue.expected)}, got ${formatArgument(issue.input)}`;
   if (issue.kind === 'schema')
-    return `${where}: expected ${SHAPES[issue.expected ?? ''] ?? issue.expected}, got ${show(issue.input)}`;
+    return `${where}: expected ${SHAPES[issue.expected ?? ''] ?? issue.expected}, got ${formatArgument(issue.input)}`;
   return `${where}: ${issue.message}`;
 }
 
@@ -234,6 +238,9 @@ export function section<E extends v.ObjectEntries>(entries: E) {
 
 /** Makes a field optional, with `fallback` as its default. */
 /* @__NO_SIDE_EFFECTS__ */
-export function or<S extends v.GenericSchema<unknown, unknown>>(schema: S, fallback: v.InferOutput<S>) {
+export function withDefault<S extends v.GenericSchema<unknown, unknown>>(
+  schema: S,
+  fallback: v.InferOutput<S>,
+) {
   return v.optional(schema, () => fallback as v.InferInput<S>);
 }

@@ -3,43 +3,43 @@ import {
   DEFAULT_STREAMING as DEFAULTS,
   DEFAULT_VIEW,
   NODE_HEARTBEAT_US,
-  SCOPES,
+  COMMIT_SCOPES,
   STREAM_LIMITS as MAX,
 } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, list, name, oneOf, or, section, text, time, whole } from './schema-parts.ts';
+import { flag, list, name, oneOf, withDefault, section, text, time, whole } from './schema-parts.ts';
 
 const count = whole(1, MAX.count);
 
 const view = section({
   name: text(),
   sql: text(),
-  node: or(whole(1, MAX.nodes), DEFAULT_VIEW.node),
-  rowUs: or(time(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
+  node: withDefault(whole(1, MAX.nodes), DEFAULT_VIEW.node),
+  rowUs: withDefault(time(1, MAX.rowUs), DEFAULT_VIEW.rowUs),
 });
 
 const cluster = section({
   id: name,
   changefeed: name,
-  scope: or(oneOf(SCOPES), DEFAULTS.scope),
-  isolation: or(flag, DEFAULTS.isolation),
-  barrierIntervalUs: or(
+  scope: withDefault(oneOf(COMMIT_SCOPES), DEFAULTS.scope),
+  isolation: withDefault(flag, DEFAULTS.isolation),
+  barrierIntervalUs: withDefault(
     time(MAX.intervalMinMs * US_PER_MS, MAX.intervalMaxMs * US_PER_MS),
     DEFAULTS.barrierIntervalUs,
   ),
-  checkpointFrequency: or(count, DEFAULTS.checkpointFrequency),
-  inFlightBarriers: or(count, DEFAULTS.inFlightBarriers),
-  maxLagEpochs: or(whole(0, MAX.count), DEFAULTS.maxLagEpochs),
-  computeNodes: or(whole(1, MAX.nodes), DEFAULTS.computeNodes),
-  nodeTimeoutUs: or(time(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
-  barrierRpc: or(oneOf(BARRIER_RPCS), DEFAULTS.barrierRpc),
-  channelRows: or(count, DEFAULTS.channelRows),
-  logBufferEpochs: or(count, DEFAULTS.logBufferEpochs),
-  mergeLagEpochs: or(count, DEFAULTS.mergeLagEpochs),
-  retentionUs: or(time(), DEFAULTS.retentionUs),
-  timeTravelUs: or(time(), DEFAULTS.timeTravelUs),
-  storeUs: or(time(), DEFAULTS.storeUs),
-  commitUs: or(time(), DEFAULTS.commitUs),
+  checkpointFrequency: withDefault(count, DEFAULTS.checkpointFrequency),
+  inFlightBarriers: withDefault(count, DEFAULTS.inFlightBarriers),
+  maxLagEpochs: withDefault(whole(0, MAX.count), DEFAULTS.maxLagEpochs),
+  computeNodes: withDefault(whole(1, MAX.nodes), DEFAULTS.computeNodes),
+  nodeTimeoutUs: withDefault(time(2 * NODE_HEARTBEAT_US), DEFAULTS.nodeTimeoutUs),
+  barrierRpc: withDefault(oneOf(BARRIER_RPCS), DEFAULTS.barrierRpc),
+  channelRows: withDefault(count, DEFAULTS.channelRows),
+  logBufferEpochs: withDefault(count, DEFAULTS.logBufferEpochs),
+  mergeLagEpochs: withDefault(count, DEFAULTS.mergeLagEpochs),
+  retentionUs: withDefault(time(), DEFAULTS.retentionUs),
+  timeTravelUs: withDefault(time(), DEFAULTS.timeTravelUs),
+  storeUs: withDefault(time(), DEFAULTS.storeUs),
+  commitUs: withDefault(time(), DEFAULTS.commitUs),
   views: list(view, MAX.views, 1),
 });
 

@@ -8,7 +8,7 @@ import { REDO_DEFAULTS, REDO_FLUSH_MIN_US, SYNCPOINT_ALIGNMENTS } from '../../mo
 import { LIMIT_IDS, SERVER_LIMITS } from '../../model/server-limits.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { ACTION_KINDS } from '../../model/actions/index.ts';
-import { fieldsOf } from '../actions/shapes.ts';
+import { actionFieldSchemas } from '../actions/shapes.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
@@ -23,7 +23,7 @@ import {
   name,
   numberId,
   oneOf,
-  or,
+  withDefault,
   scalar,
   section,
   sqlName,
@@ -47,7 +47,9 @@ const config = section(
   mapValues(SETTINGS, (settings) =>
     v.optional(
       section(
-        mapValues<Setting<unknown>, v.GenericSchema>(settings, (each) => or(shapeOf(each.kind), each.real)),
+        mapValues<Setting<unknown>, v.GenericSchema>(settings, (each) =>
+          withDefault(shapeOf(each.kind), each.real),
+        ),
       ),
       {},
     ),
@@ -98,25 +100,25 @@ const region = section({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
   pending: v.exactOptional(storeIds(0)),
-  leader: or(whole(0, LIMITS.stores), 0),
-  mib: or(whole(0, LIMITS.regionMib), 0),
-  keys: or(amount, 0),
+  leader: withDefault(whole(0, LIMITS.stores), 0),
+  mib: withDefault(whole(0, LIMITS.regionMib), 0),
+  keys: withDefault(amount, 0),
   realId: v.exactOptional(amount),
   standsFor: v.exactOptional(numberId),
 });
 
 const redo = section({
-  flushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
-  metaFlushUs: or(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
-  fileBytesMax: or(whole(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
+  flushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.flushUs),
+  metaFlushUs: withDefault(time(REDO_FLUSH_MIN_US), REDO_DEFAULTS.metaFlushUs),
+  fileBytesMax: withDefault(whole(1_048_576, 1_073_741_824), REDO_DEFAULTS.fileBytesMax),
 });
 
 const changefeed = section({
   id: name,
-  atUs: or(time(), DEFAULT_CHANGEFEED.atUs),
-  startKey: or(boundary, DEFAULT_CHANGEFEED.startKey),
-  endKey: or(boundary, DEFAULT_CHANGEFEED.endKey),
-  spans: or(whole(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
+  atUs: withDefault(time(), DEFAULT_CHANGEFEED.atUs),
+  startKey: withDefault(boundary, DEFAULT_CHANGEFEED.startKey),
+  endKey: withDefault(boundary, DEFAULT_CHANGEFEED.endKey),
+  spans: withDefault(whole(1, LIMITS.spans), DEFAULT_CHANGEFEED.spans),
   after: v.exactOptional(oneOf(['first-puts', 'workload'])),
   filter: v.exactOptional(filterRules),
   sink: v.exactOptional(text()),
@@ -137,14 +139,14 @@ const distance = section({
 const zone = section({ id: name, name: text(LIMITS.nameChars), city: v.exactOptional(name) });
 
 const pd = section({
-  az: or(name, DEFAULT_CLUSTER.pd.az),
+  az: withDefault(name, DEFAULT_CLUSTER.pd.az),
   otherAzs: v.optional(list(name, LIMITS.pdMembers - 1), () => []),
   priorities: v.exactOptional(list(whole(0, 1_000), LIMITS.pdMembers)),
 });
 
 const recovery = section({
-  stores: or(whole(1, LIMITS.stores), 1),
-  replicas: or(whole(1, LIMITS.replicas), 1),
+  stores: withDefault(whole(1, LIMITS.stores), 1),
+  replicas: withDefault(whole(1, LIMITS.replicas), 1),
   az: name,
   splitKeys: v.exactOptional(list(key, LIMITS.spans)),
   gcLifeTimeUs: v.exactOptional(time(US_PER_S)),
@@ -158,14 +160,14 @@ const cluster = section({
   stores: v.optional(list(store, LIMITS.stores, 1), () => [...DEFAULT_CLUSTER.stores]),
   splitKeys: v.optional(list(key, LIMITS.regions - 1), () => [...DEFAULT_CLUSTER.splitKeys]),
   regions: v.exactOptional(list(region, LIMITS.regions, 1)),
-  replicas: or(whole(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
+  replicas: withDefault(whole(1, LIMITS.replicas), DEFAULT_CLUSTER.replicas),
   leaderAz: v.exactOptional(name),
   placement: v.exactOptional(placementSchema),
   pd: v.optional(pd, () => ({ az: DEFAULT_CLUSTER.pd.az, otherAzs: [...DEFAULT_CLUSTER.pd.otherAzs] })),
   etcd: v.optional(v.nullable(az), () => DEFAULT_CLUSTER.etcd),
   captures: v.optional(list(az, LIMITS.captures), () => [...DEFAULT_CLUSTER.captures]),
-  clientAz: or(name, DEFAULT_CLUSTER.clientAz),
-  clients: or(whole(1, 8), DEFAULT_CLUSTER.clients),
+  clientAz: withDefault(name, DEFAULT_CLUSTER.clientAz),
+  clients: withDefault(whole(1, 8), DEFAULT_CLUSTER.clients),
   recovery: v.optional(v.nullable(recovery), DEFAULT_CLUSTER.recovery),
   changefeeds: v.optional(list(changefeed, LIMITS.changefeeds), () => []),
   streaming: v.exactOptional(streamingSchema),
@@ -175,14 +177,16 @@ const cluster = section({
 /** The schema of a command: any action with its time. `do` is a literal here, so that the variant can tell the actions apart. */
 const command = v.variant(
   'do',
-  ACTION_KINDS.map((kind) => v.strictObject({ ...fieldsOf(kind), do: v.literal(kind), at: time() })),
+  ACTION_KINDS.map((kind) =>
+    v.strictObject({ ...actionFieldSchemas(kind), do: v.literal(kind), at: time() }),
+  ),
 ) as v.GenericSchema<unknown, ScenarioCommand>;
 
 const churn = section({
   do: oneOf(['split', 'merge', 'transfer']),
-  startAtUs: or(time(), DEFAULT_CHURN.startAtUs),
-  everyUs: or(rhythm, DEFAULT_CHURN.everyUs),
-  count: or(whole(1, LIMITS.churnCount), DEFAULT_CHURN.count),
+  startAtUs: withDefault(time(), DEFAULT_CHURN.startAtUs),
+  everyUs: withDefault(rhythm, DEFAULT_CHURN.everyUs),
+  count: withDefault(whole(1, LIMITS.churnCount), DEFAULT_CHURN.count),
 });
 
 const traceKind = scalar(
@@ -206,7 +210,7 @@ const beat = section({
     section({ at: time() }),
     section({
       kind: traceKind,
-      nth: or(count, 1),
+      nth: withDefault(count, 1),
       region: v.exactOptional(numberId),
       process: v.exactOptional(name),
       role: v.exactOptional(beatRole),
@@ -238,9 +242,9 @@ export const SCENARIO_SCHEMA = section({
   v: exactly(1),
   id: name,
   basedOn: v.exactOptional(name),
-  title: or(text(LIMITS.nameChars), DEFAULT_RUN.title),
-  shows: or(text(), DEFAULT_RUN.shows),
-  seed: or(whole(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
+  title: withDefault(text(LIMITS.nameChars), DEFAULT_RUN.title),
+  shows: withDefault(text(), DEFAULT_RUN.shows),
+  seed: withDefault(whole(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
   cluster: v.optional(cluster, {}),
   config: v.optional(config, {}),
   rules: v.optional(
@@ -257,8 +261,8 @@ export const SCENARIO_SCHEMA = section({
   beats: v.optional(list(beat, LIMITS.beats), () => []),
   rehearsal: v.exactOptional(section({ speedup: count, replicas: amount, dropped: amount, leastS: amount })),
   waitsUs: v.exactOptional(time(1)),
-  untilUs: or(time(1), DEFAULT_RUN.untilUs),
-  stopWhenDrained: or(flag, DEFAULT_RUN.stopWhenDrained),
-  stopOnViolation: or(flag, DEFAULT_RUN.stopOnViolation),
-  rate: or(rate, DEFAULT_RUN.rate),
+  untilUs: withDefault(time(1), DEFAULT_RUN.untilUs),
+  stopWhenDrained: withDefault(flag, DEFAULT_RUN.stopWhenDrained),
+  stopOnViolation: withDefault(flag, DEFAULT_RUN.stopOnViolation),
+  rate: withDefault(rate, DEFAULT_RUN.rate),
 }) satisfies v.GenericSchema<unknown, ScenarioDoc>;

@@ -9,7 +9,7 @@ import { parseEdited } from './parse.ts';
 import { pathText } from './path-text.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import type { Json } from './sparse.ts';
-import { plain } from './sparse.ts';
+import { cloneAsJson } from './sparse.ts';
 
 type Mutable = null | boolean | number | string | Mutable[] | MutableObject;
 type MutableObject = { [name: string]: Mutable };
@@ -32,7 +32,7 @@ interface Shape {
  * document.
  */
 export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
-  const root = plain(scenario) as MutableObject;
+  const root = cloneAsJson(scenario) as MutableObject;
   for (const assignment of assignments) {
     const problem = assign(root, assignment);
     if (problem !== null) return assignments.length === 1 ? fail(problem) : fail(`${assignment}: ${problem}`);

@@ -2,7 +2,7 @@ import type { Action } from '../../model/command.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { isRecordKey, JOB_TABLE, recordKey } from '../../model/record-key.ts';
 import { rangesOverlap } from '../../model/region.ts';
-import { ignoredParameters, whyRefused } from '../../model/sink-advice.ts';
+import { ignoredParameters, whySinkUriRefused } from '../../model/sink-advice.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
@@ -36,7 +36,8 @@ export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly 
   const ids = new Set(changefeeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
   const ofSinks = changefeeds.flatMap((changefeed, i) => {
     if (changefeed.sink === undefined) return [];
-    const refused = whyRefused(changefeed.sink) ?? whyTooManyPartitions(changefeed, changefeeds.slice(0, i));
+    const refused =
+      whySinkUriRefused(changefeed.sink) ?? whyTooManyPartitions(changefeed, changefeeds.slice(0, i));
     const remarks = [
       whyNotCarried(changefeed, scenario),
       ignoredParameters(changefeed.sink),

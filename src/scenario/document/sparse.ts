@@ -14,43 +14,43 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
   return {
     v,
     id,
-    ...without(plain({ ...run }), plain(DEFAULT_RUN)),
+    ...without(cloneAsJson({ ...run }), cloneAsJson(DEFAULT_RUN)),
     ...unlessEmpty('cluster', {
-      ...without(plain({ ...cluster, changefeeds: [] }), plain(DEFAULT_CLUSTER)),
+      ...without(cloneAsJson({ ...cluster, changefeeds: [] }), cloneAsJson(DEFAULT_CLUSTER)),
       ...listUnlessEmpty(
         'changefeeds',
-        cluster.changefeeds.map((entry) => without(plain(entry), plain(DEFAULT_CHANGEFEED))),
+        cluster.changefeeds.map((entry) => without(cloneAsJson(entry), cloneAsJson(DEFAULT_CHANGEFEED))),
       ),
       ...listUnlessEmpty(
         'streaming',
         (cluster.streaming ?? []).map((entry) => ({
-          ...without(plain(entry), DEFAULT_STREAMING),
-          views: entry.views.map((view) => without(plain(view), DEFAULT_VIEW)),
+          ...without(cloneAsJson(entry), DEFAULT_STREAMING),
+          views: entry.views.map((view) => without(cloneAsJson(view), DEFAULT_VIEW)),
         })),
       ),
     }),
-    ...unlessEmpty('config', without(plain(config), plain(defaultsFor(config)))),
+    ...unlessEmpty('config', without(cloneAsJson(config), cloneAsJson(defaultsFor(config)))),
     ...unlessEmpty('rules', {
       ...listUnlessEmpty('off', rules.off),
       ...listUnlessEmpty('on', rules.on ?? []),
     }),
     ...listUnlessEmpty(
       'workload',
-      workload.map((entry) => without(plain(entry), plain(workloadDefaults(entry)))),
+      workload.map((entry) => without(cloneAsJson(entry), cloneAsJson(workloadDefaults(entry)))),
     ),
     ...listUnlessEmpty(
       'commands',
-      commands.map((entry) => plain(entry)),
+      commands.map((entry) => cloneAsJson(entry)),
     ),
     ...listUnlessEmpty(
       'churn',
-      churn.map((entry) => without(plain(entry), plain(DEFAULT_CHURN))),
+      churn.map((entry) => without(cloneAsJson(entry), cloneAsJson(DEFAULT_CHURN))),
     ),
     ...listUnlessEmpty(
       'beats',
       beats.map((entry) => ({
-        ...plain(entry),
-        on: 'kind' in entry.on ? without(plain(entry.on), { nth: 1 }) : plain(entry.on),
+        ...cloneAsJson(entry),
+        on: 'kind' in entry.on ? without(cloneAsJson(entry.on), { nth: 1 }) : cloneAsJson(entry.on),
       })),
     ),
   };
@@ -62,7 +62,7 @@ export function sameScenario(a: ScenarioDoc, b: ScenarioDoc): boolean {
 }
 
 /** Returns a deep copy of plain data, typed as JSON. */
-export function plain(value: object): JsonObject {
+export function cloneAsJson(value: object): JsonObject {
   return JSON.parse(JSON.stringify(value)) as JsonObject;
 }
 

@@ -37,7 +37,7 @@ export function timersOf(scenario: ScenarioDoc): TimersInUse {
       (group !== 'reads' || hasReaders(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),
   );
   const differing = (timers: Timers) =>
-    used.filter((setting) => valueIn(scenario.config, setting) !== setting[timers]);
+    used.filter((setting) => timerValueIn(scenario.config, setting) !== setting[timers]);
   const timers = differing('watchable').length < differing('real').length ? 'watchable' : 'real';
   return {
     timers,
@@ -51,7 +51,7 @@ export function timersReport(scenario: ScenarioDoc): TimersReport {
   return { name: timers === 'real' ? 'production' : 'fast', changes: changes.length };
 }
 
-export function valueIn(config: SystemConfig, { group, name }: TimerSetting): unknown {
+export function timerValueIn(config: SystemConfig, { group, name }: TimerSetting): unknown {
   const values: Readonly<Record<string, unknown>> = config[group];
   return values[name];
 }

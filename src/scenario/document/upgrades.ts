@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { show } from '../../model/arguments.ts';
+import { formatArgument } from '../../model/arguments.ts';
 
 /** The version of documents and links that this Raftide writes. */
 export const DOCUMENT_VERSION = 1;
@@ -21,7 +21,7 @@ export function upgrade(
 ): Result<Record<string, unknown>> {
   const { v } = document;
   if (typeof v !== 'number' || !Number.isInteger(v) || v < 1)
-    return fail(`v: expected the document version ${current}, got ${show(v)}`);
+    return fail(`v: expected the document version ${current}, got ${formatArgument(v)}`);
   if (v > current)
     return fail(`v: made by a newer Raftide (version ${v}); this one reads up to version ${current}`);
   let upgraded: Record<string, unknown> = { ...document };

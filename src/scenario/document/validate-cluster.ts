@@ -5,11 +5,11 @@ import { DEFAULT_SINK, parseSinkUri, serverOf, sinkTraits } from '../../model/si
 import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
 import type { Path } from './path-text.ts';
-import { expected, firstDuplicate, pathText } from './path-text.ts';
+import { expectedError, firstDuplicate, pathText } from './path-text.ts';
 import { validatePlacement } from './validate-placement.ts';
 
 /** Returns why a document's cluster cannot be built, as one line; null if it can. */
-export function whyNotCluster(scenario: ScenarioDoc): string | null {
+export function clusterProblemOf(scenario: ScenarioDoc): string | null {
   return (
     validateCluster(scenario) ??
     validateDistances(scenario) ??
@@ -25,7 +25,7 @@ function validateCluster(scenario: ScenarioDoc): string | null {
   const { cluster } = scenario;
   const zones = cluster.azs.map((zone) => zone.id);
   const twice = firstDuplicate(zones);
-  if (twice >= 0) return expected(['cluster', 'azs', twice, 'id'], 'an id of its own', zones[twice]);
+  if (twice >= 0) return expectedError(['cluster', 'azs', twice, 'id'], 'an id of its own', zones[twice]);
   const places: { path: Path; zone: string }[] = [
     ...cluster.stores.map((store, i) => ({ path: ['cluster', 'stores', i, 'az'], zone: store.az })),
     { path: ['cluster', 'pd', 'az'], zone: cluster.pd.az },
@@ -38,18 +38,19 @@ function validateCluster(scenario: ScenarioDoc): string | null {
   if (cluster.recovery !== null)
     places.push({ path: ['cluster', 'recovery', 'az'], zone: cluster.recovery.az });
   for (const place of places) {
-    if (!zones.includes(place.zone)) return expected(place.path, `one of ${zones.join(', ')}`, place.zone);
+    if (!zones.includes(place.zone))
+      return expectedError(place.path, `one of ${zones.join(', ')}`, place.zone);
   }
   const voting = cluster.stores.filter((store) => store.learners !== true).length;
   if (cluster.replicas > voting) {
-    return expected(
+    return expectedError(
       ['cluster', 'replicas'],
       `at most ${voting}, one per store${voting < cluster.stores.length ? ' without learners' : ''}`,
       cluster.replicas,
     );
   }
   if (cluster.recovery !== null && cluster.recovery.replicas > cluster.recovery.stores) {
-    return expected(
+    return expectedError(
       ['cluster', 'recovery', 'replicas'],
       `at most ${cluster.recovery.stores}, one per store`,
       cluster.recovery.replicas,
@@ -65,11 +66,11 @@ function validateCluster(scenario: ScenarioDoc): string | null {
 function validatePriorities({ pd: { otherAzs, priorities }, etcd }: ScenarioDoc['cluster']): string | null {
   const path = ['cluster', 'pd', 'priorities'];
   if (priorities === undefined) return null;
-  if (etcd !== null) return expected(path, 'none while etcd is a process of its own', priorities);
+  if (etcd !== null) return expectedError(path, 'none while etcd is a process of its own', priorities);
   const members = otherAzs.length + 1;
   return priorities.length === members
     ? null
-    : expected(path, `a number for each of the ${members} members`, priorities);
+    : expectedError(path, `a number for each of the ${members} members`, priorities);
 }
 
 function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): string | null {
@@ -78,8 +79,8 @@ function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): s
   for (const [i, { between }] of distances.entries()) {
     const path = ['cluster', 'distances', i, 'between'];
     if (between[0] === between[1] || between.some((zone) => !zones.includes(zone)))
-      return expected(path, `two different zones of ${zones.join(', ')}`, between);
-    if (i === twice) return expected(path, 'each pair of zones once', between);
+      return expectedError(path, `two different zones of ${zones.join(', ')}`, between);
+    if (i === twice) return expectedError(path, 'each pair of zones once', between);
   }
   return null;
 }
@@ -87,14 +88,14 @@ function validateDistances({ cluster: { azs, distances = [] } }: ScenarioDoc): s
 function validateSpace({ cluster: { stores }, config: { pd } }: ScenarioDoc): string | null {
   for (const [i, { disk: { capacityMib = 0, otherMib = 0 } = {} }] of stores.entries())
     if (otherMib > capacityMib)
-      return expected(
+      return expectedError(
         ['cluster', 'stores', i, 'disk', 'otherMib'],
         `at most capacityMib, ${capacityMib}`,
         otherMib,
       );
   return pd.highSpacePermille < pd.lowSpacePermille
     ? null
-    : expected(
+    : expectedError(
         ['config', 'pd', 'highSpacePermille'],
         `less than lowSpacePermille, ${pd.lowSpacePermille}`,
         pd.highSpacePermille,
@@ -107,7 +108,7 @@ function validateAscending(path: Path, keys: readonly string[]): string | null {
     const key = keys[i] ?? '';
     // Keys are compared in encoded order, in which table records come after all raw keys.
     if (encodeRawKey(key) <= encodeRawKey(before))
-      return expected([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
+      return expectedError([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
   }
   return null;
 }
@@ -115,7 +116,7 @@ function validateAscending(path: Path, keys: readonly string[]): string | null {
 function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDoc): string | null {
   if (regions === undefined) return null;
   if (regions.length !== splitKeys.length + 1)
-    return expected(
+    return expectedError(
       ['cluster', 'regions'],
       `${splitKeys.length + 1}, one more than splitKeys`,
       regions.length,
@@ -124,18 +125,18 @@ function validateRegions({ cluster: { regions, splitKeys, stores } }: ScenarioDo
     const path = ['cluster', 'regions', i];
     const all = [...voters, ...learners];
     if (all.some((store, k) => store > stores.length || all.indexOf(store) < k))
-      return expected(path, `stores from 1 to ${stores.length}, each once`, all);
+      return expectedError(path, `stores from 1 to ${stores.length}, each once`, all);
     if (
       voters.some(
         (store) =>
           stores[store - 1]?.learners === true || stores[store - 1]?.labels?.['engine'] === 'tiflash',
       )
     )
-      return expected([...path, 'voters'], 'no store of learners', voters);
+      return expectedError([...path, 'voters'], 'no store of learners', voters);
     if (leader !== 0 && !voters.includes(leader))
-      return expected([...path, 'leader'], 'a voter, or 0', leader);
+      return expectedError([...path, 'leader'], 'a voter, or 0', leader);
     if (pending.some((store) => !all.includes(store)))
-      return expected([...path, 'pending'], 'stores with a replica', pending);
+      return expectedError([...path, 'pending'], 'stores with a replica', pending);
   }
   return null;
 }
@@ -153,18 +154,18 @@ function validateTables({ cluster: { tables, changefeeds }, workload }: Scenario
     return `${pathText(['workload', stray])}: expected no lists beside cluster.tables, since they have no schema`;
   const twice = firstDuplicate(tables.map(({ name }) => name));
   if (twice >= 0)
-    return expected(['cluster', 'tables', twice, 'name'], 'a name of its own', tables[twice]?.name);
+    return expectedError(['cluster', 'tables', twice, 'name'], 'a name of its own', tables[twice]?.name);
   const both = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   return both < 0
     ? null
-    : expected(['cluster', 'changefeeds', both, 'bdrMode'], 'none beside cluster.tables', true);
+    : expectedError(['cluster', 'changefeeds', both, 'bdrMode'], 'none beside cluster.tables', true);
 }
 
 function validateChangefeeds(scenario: ScenarioDoc): string | null {
   const { cluster } = scenario;
   const twice = firstDuplicate(cluster.changefeeds.map((changefeed) => changefeed.id));
   if (twice >= 0)
-    return expected(
+    return expectedError(
       ['cluster', 'changefeeds', twice, 'id'],
       'an id of its own',
       cluster.changefeeds[twice]?.id,
@@ -187,7 +188,7 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
       return `${pathText(path)}: expected at least one entry in cluster.captures to work on it, got none`;
     // Keys are compared in encoded order, like Region boundaries.
     if (changefeed.endKey !== '' && encodeRawKey(changefeed.endKey) <= encodeRawKey(changefeed.startKey)) {
-      return expected(
+      return expectedError(
         [...path, 'endKey'],
         `a key after ${JSON.stringify(changefeed.startKey)}, or ""`,
         changefeed.endKey,
@@ -209,7 +210,7 @@ function validateSinkOptions(
   // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
   const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
   if (changefeed.redo !== undefined && sink.kind !== recoverable && sink.kind !== 'tikv')
-    return expected(
+    return expectedError(
       [...path, 'sink'],
       `${DEFAULT_SINK}, whose tables the redo log is for, or mysql:// in a run without a downstream cluster`,
       changefeed.sink,
@@ -222,7 +223,7 @@ function validateSinkOptions(
   )
     return `${pathText(path)}: expected syncpointIntervalUs beside the other settings of syncpoints`;
   if (changefeed.splitKeys !== undefined && sinkTraits(sink).wholeTables)
-    return expected(
+    return expectedError(
       [...path, 'splitKeys'],
       'none, since files and SQL databases take whole tables',
       changefeed.splitKeys,
@@ -235,5 +236,5 @@ function validateAfter({ after }: ChangefeedSpec, { workload }: ScenarioDoc, pat
   if (after === undefined || workload.some(({ kind }) => after === 'workload' || kind === 'counter'))
     return null;
   const wanted = after === 'workload' ? 'a workload to wait for' : 'a counter workload to wait for';
-  return expected([...path, 'after'], wanted, after);
+  return expectedError([...path, 'after'], wanted, after);
 }

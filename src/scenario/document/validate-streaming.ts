@@ -3,19 +3,19 @@ import type { Result } from '../../base/result.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
 import type { QueueTarget } from '../../model/sink-uri.ts';
-import { define } from '../../model/streaming/plan.ts';
-import type { Definition } from '../../model/streaming/plan.ts';
+import { defineView } from '../../model/streaming/plan.ts';
+import type { ViewDefinition } from '../../model/streaming/plan.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { streamWords } from '../../model/words/streaming.ts';
 import type { ChangefeedSpec, ScenarioDoc } from './document.ts';
-import { expected, pathText } from './path-text.ts';
+import { expectedError, pathText } from './path-text.ts';
 
 interface ResolvedStream {
   readonly spec: StreamingSpec;
   readonly broker: ProcessId;
   readonly topic: string;
-  readonly definitions: readonly Definition[];
+  readonly definitions: readonly ViewDefinition[];
 }
 
 /** The streaming clusters of a document with their topics and plans, or the first problem as one line. */
@@ -24,8 +24,9 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
   for (const [i, spec] of (cluster.streaming ?? []).entries()) {
     const path = ['cluster', 'streaming', i];
     if (resolved.some((other) => other.spec.id === spec.id))
-      return fail(expected([...path, 'id'], 'an id of its own', spec.id));
-    const wrongChangefeed = (what: string) => fail(expected([...path, 'changefeed'], what, spec.changefeed));
+      return fail(expectedError([...path, 'id'], 'an id of its own', spec.id));
+    const wrongChangefeed = (what: string) =>
+      fail(expectedError([...path, 'changefeed'], what, spec.changefeed));
     const changefeed = cluster.changefeeds.find(({ id }) => id === spec.changefeed);
     if (changefeed === undefined) return wrongChangefeed('the id of an entry in cluster.changefeeds');
     const queue = queueOf(changefeed);
@@ -42,10 +43,11 @@ export function resolveStreams({ cluster }: ScenarioDoc): Result<readonly Resolv
         .length > 1
     )
       return wrongChangefeed('a changefeed that has its topic to itself');
-    const definitions: Definition[] = [];
+    const definitions: ViewDefinition[] = [];
     for (const [k, view] of spec.views.entries()) {
-      const defined = define(view, definitions, spec.computeNodes);
-      if (!defined.ok) return fail(`${pathText([...path, 'views', k])}: ${put(defined.error, streamWords)}`);
+      const defined = defineView(view, definitions, spec.computeNodes);
+      if (!defined.ok)
+        return fail(`${pathText([...path, 'views', k])}: ${formatStatement(defined.error, streamWords)}`);
       definitions.push(defined.value);
     }
     resolved.push({ spec, broker: server, topic, definitions });

@@ -1,12 +1,12 @@
-import { reversedId } from '../../model/recovery.ts';
+import { reverseChangefeedId } from '../../model/recovery.ts';
 import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseAction } from '../actions/parse-action.ts';
 import { didYouMean } from '../nearest.ts';
 import { RULE_IDS, RULES } from '../rules/index.ts';
-import { expected, firstDuplicate, pathText } from './path-text.ts';
-import { whyNotCluster } from './validate-cluster.ts';
+import { expectedError, firstDuplicate, pathText } from './path-text.ts';
+import { clusterProblemOf } from './validate-cluster.ts';
 import { workloadKeys, workloadProblem } from '../workloads/index.ts';
 import { runsUpstream } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
@@ -15,7 +15,7 @@ import { resolveStreams } from './validate-streaming.ts';
 export function validate(scenario: ScenarioDoc): string | null {
   const streams = resolveStreams(scenario);
   return (
-    whyNotCluster(scenario) ??
+    clusterProblemOf(scenario) ??
     (streams.ok ? null : streams.error) ??
     validateBdr(scenario) ??
     validateConfig(scenario) ??
@@ -31,7 +31,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
     const stray = workload.findIndex((spec) => !runsUpstream(spec));
     return stray < 0
       ? null
-      : expected(['workload', stray, 'cluster'], 'upstream, or a changefeed with bdrMode', 'recovery');
+      : expectedError(['workload', stray, 'cluster'], 'upstream, or a changefeed with bdrMode', 'recovery');
   }
   for (const field of [
     'atUs',
@@ -43,12 +43,12 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
     'syncpointIntervalUs',
   ] as const)
     if (changefeed[field] !== undefined && changefeed[field] !== '' && changefeed[field] !== 0)
-      return expected(['cluster', 'changefeeds', at, field], 'none with bdrMode', changefeed[field]);
+      return expectedError(['cluster', 'changefeeds', at, field], 'none with bdrMode', changefeed[field]);
   for (const [i, { id, sink = DEFAULT_SINK }] of changefeeds.entries()) {
-    if (id === reversedId(changefeed.id))
-      return expected(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
+    if (id === reverseChangefeedId(changefeed.id))
+      return expectedError(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
     if (writesToTikv(sink) !== (i === at))
-      return expected(
+      return expectedError(
         ['cluster', 'changefeeds', i, 'sink'],
         'the downstream cluster for the one changefeed with bdrMode, and for no other',
         sink,
@@ -60,7 +60,7 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
 function validateConfig(scenario: ScenarioDoc): string | null {
   const { raft, causalTs, cdc, client } = scenario.config;
   if (raft.heartbeatTicks >= raft.electionTicks) {
-    return expected(
+    return expectedError(
       ['config', 'raft', 'heartbeatTicks'],
       `less than electionTicks (${raft.electionTicks})`,
       raft.heartbeatTicks,
@@ -68,28 +68,28 @@ function validateConfig(scenario: ScenarioDoc): string | null {
   }
   const electionUs = raft.electionTicks * raft.tickUs;
   if (raft.leaderLeaseUs >= electionUs) {
-    return expected(
+    return expectedError(
       ['config', 'raft', 'leaderLeaseUs'],
       `less than the shortest election timeout (${electionUs} µs)`,
       raft.leaderLeaseUs,
     );
   }
   if (causalTs.batchMin > causalTs.batchMax) {
-    return expected(
+    return expectedError(
       ['config', 'causalTs', 'batchMin'],
       `at most batchMax (${causalTs.batchMax})`,
       causalTs.batchMin,
     );
   }
   if (!causalTs.cache && causalTs.generation === 'batch-tso' && cdc.checkLeader === 'beforeMinTs') {
-    return expected(
+    return expectedError(
       ['config', 'causalTs', 'cache'],
       'true, since checkLeader=beforeMinTs takes its timestamp from the cache',
       false,
     );
   }
   if (client.backoffBaseUs > client.backoffCapUs) {
-    return expected(
+    return expectedError(
       ['config', 'client', 'backoffBaseUs'],
       `at most backoffCapUs (${client.backoffCapUs})`,
       client.backoffBaseUs,
@@ -101,30 +101,30 @@ function validateConfig(scenario: ScenarioDoc): string | null {
 function validateRun(scenario: ScenarioDoc): string | null {
   for (const [i, rule] of scenario.rules.off.entries()) {
     if (!RULE_IDS.includes(rule))
-      return `${expected(['rules', 'off', i], 'the id of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
+      return `${expectedError(['rules', 'off', i], 'the id of a rule', rule)}${didYouMean(rule, RULE_IDS)}`;
   }
   const extra = RULES.filter((entry) => entry.initially === 'off').map((entry) => entry.id);
   for (const [i, rule] of (scenario.rules.on ?? []).entries()) {
     if (!extra.includes(rule))
-      return `${expected(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, extra)}`;
+      return `${expectedError(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, extra)}`;
   }
   const twice = firstDuplicate(scenario.workload.map((entry) => entry.id));
   if (twice >= 0)
-    return expected(['workload', twice, 'id'], 'an id of its own', scenario.workload[twice]?.id);
+    return expectedError(['workload', twice, 'id'], 'an id of its own', scenario.workload[twice]?.id);
   let keys = 0;
   for (const [i, entry] of scenario.workload.entries()) {
     keys += workloadKeys(entry);
     if (keys > LIMITS.keysTotal)
-      return expected(
+      return expectedError(
         ['workload', i, 'keys'],
         `at most ${LIMITS.keysTotal} keys of all threads and workloads together`,
         keys,
       );
     const problem = workloadProblem(entry, scenario);
-    if (problem !== null) return expected(['workload', i, problem.field], problem.expected, problem.got);
+    if (problem !== null) return expectedError(['workload', i, problem.field], problem.expected, problem.got);
   }
   const again = firstDuplicate(scenario.beats.map((beat) => beat.id));
-  if (again >= 0) return expected(['beats', again, 'id'], 'an id of its own', scenario.beats[again]?.id);
+  if (again >= 0) return expectedError(['beats', again, 'id'], 'an id of its own', scenario.beats[again]?.id);
   for (const [i, beat] of scenario.beats.entries()) {
     const action = beat.tryNext === undefined ? null : parseAction(beat.tryNext);
     if (action !== null && !action.ok) return `${pathText(['beats', i, 'tryNext'])}: ${action.error}`;

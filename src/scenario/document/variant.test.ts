@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
-import { holds } from '../rules/index.ts';
+import { ruleHolds } from '../rules/index.ts';
 import { formatChanges, NO_CHANGES, parseChanges, splitWords, withChanges } from './variant.ts';
 
 const scenario = must(libraryDoc('first-light'), 'story');
@@ -42,7 +42,7 @@ describe('withChanges', () => {
       do: ['at=0.5s kill process=store-2'],
     });
     if (!changed.ok) throw new Error(changed.error);
-    expect(holds(changed.value.rules, 'R-SORT')).toBe(false);
+    expect(ruleHolds(changed.value.rules, 'R-SORT')).toBe(false);
     expect(changed.value.workload[0]?.threads).toBe(3);
     expect(changed.value.commands[0]).toEqual({ at: 500_000, do: 'kill', process: 'store-2' });
     expect(changed.value.seed).toBe(scenario.seed);

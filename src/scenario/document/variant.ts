@@ -2,7 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseTimed } from '../actions/parse-action.ts';
-import { inOrder } from './commands.ts';
+import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
@@ -12,7 +12,7 @@ import { whySinkIsUnfit } from './sinks.ts';
 import { toSparse } from './sparse.ts';
 
 /** What a variant of a run changes. The seed and the length stay the same, so that both runs see the same arrivals. */
-export interface Changes {
+export interface VariantChanges {
   /** Field assignments, each as `path=value`. */
   readonly set: readonly string[];
   /** The ids of rules to switch on or off. An entry may list several, separated by commas. */
@@ -24,10 +24,10 @@ export interface Changes {
 
 const KINDS = ['set', 'on', 'off', 'do'] as const;
 
-export const NO_CHANGES: Changes = { set: [], on: [], off: [], do: [] };
+export const NO_CHANGES: VariantChanges = { set: [], on: [], off: [], do: [] };
 
 /** The document with the changes; fails with one line that names the change. */
-export function withChanges(start: ScenarioDoc, changes: Changes): Result<ScenarioDoc> {
+export function withChanges(start: ScenarioDoc, changes: VariantChanges): Result<ScenarioDoc> {
   let scenario = start;
   if (changes.set.length > 0) {
     const set = setPaths(scenario, changes.set);
@@ -53,14 +53,14 @@ export function withChanges(start: ScenarioDoc, changes: Changes): Result<Scenar
     if (scenario.commands.length >= LIMITS.commands) return fail(`--do: at most ${LIMITS.commands} commands`);
     scenario = {
       ...scenario,
-      commands: inOrder([...scenario.commands, { at: command.value.at, ...command.value.action }]),
+      commands: sortCommands([...scenario.commands, { at: command.value.at, ...command.value.action }]),
     };
   }
   return ok(scenario);
 }
 
 /** Reads `--off R-SORT --set workload.threads=8`, the flags of the headless runner. */
-export function parseChanges(text: string): Result<Changes> {
+export function parseChanges(text: string): Result<VariantChanges> {
   const words = splitWords(text);
   if (!words.ok) return words;
   const changes: Record<(typeof KINDS)[number], string[]> = { set: [], on: [], off: [], do: [] };
@@ -76,11 +76,11 @@ export function parseChanges(text: string): Result<Changes> {
 }
 
 /** Inverse of {@link parseChanges}. */
-export function formatChanges(changes: Changes): string {
-  return KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${shellWord(value)}`)).join(' ');
+export function formatChanges(changes: VariantChanges): string {
+  return KINDS.flatMap((kind) => changes[kind].map((value) => `--${kind} ${shellQuote(value)}`)).join(' ');
 }
 
-export function shellWord(value: string): string {
+export function shellQuote(value: string): string {
   if (value !== '' && !/[\s"']/.test(value)) return value;
   // As in a shell, a single quote is written by switching to double quotes within the word.
   return value

@@ -4,14 +4,14 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { timersText } from '../../model/timers.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { decodeLink, encodeLink } from '../link/codec.ts';
-import { stagesRace } from '../rules/index.ts';
+import { storyShowsRule } from '../rules/index.ts';
 import { DEFAULT_CONFIG } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
 import { toSparse } from './sparse.ts';
 import { timersOf, timersReport } from './timers.ts';
-import type { Changes } from './variant.ts';
+import type { VariantChanges } from './variant.ts';
 import { NO_CHANGES, withChanges } from './variant.ts';
 import { momentWithTimers, withTimers } from './with-timers.ts';
 
@@ -19,7 +19,7 @@ const storyOf = (id: string) => must(libraryDoc(id), id);
 const STORIES = libraryList().map(({ id }) => storyOf(id));
 const FIRST = storyOf('a-store-dies');
 
-function changed(scenario: ScenarioDoc, changes: Partial<Changes>): ScenarioDoc {
+function changed(scenario: ScenarioDoc, changes: Partial<VariantChanges>): ScenarioDoc {
   const result = withChanges(scenario, { ...NO_CHANGES, ...changes });
   if (!result.ok) throw new Error(result.error);
   return result.value;
@@ -128,5 +128,5 @@ test('shrinking keeps a document valid, and gives an end to a load that had one'
 });
 
 test('the stories of rules stage a race', () => {
-  expect(['h1-transfer-without-flush', 'a-store-dies', ''].map(stagesRace)).toEqual([true, false, false]);
+  expect(['h1-transfer-without-flush', 'a-store-dies', ''].map(storyShowsRule)).toEqual([true, false, false]);
 });

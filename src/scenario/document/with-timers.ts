@@ -1,5 +1,5 @@
 import type { Param } from '../../model/actions/declaration.ts';
-import { DECLARATIONS } from '../../model/actions/index.ts';
+import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import type { StoreLimits } from '../../model/placement/store-spec.ts';
 import { timeRangeOf } from '../../model/settings/pd-options.ts';
@@ -8,12 +8,12 @@ import { parseDuration, parseSignedDuration, US_PER_MS, US_PER_S } from '../../m
 import type { Timers } from '../../model/timers.ts';
 import { TIMERS_FACTOR } from '../../model/timers.ts';
 import { TTL_MAX_S } from '../actions/shapes.ts';
-import { rowOf } from '../library/catalogue.ts';
-import { inOrder } from './commands.ts';
+import { storyRowOf } from '../library/catalogue.ts';
+import { sortCommands } from './commands.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import type { TimerSetting } from './timers.ts';
-import { TIMER_SETTINGS, timersOf, valueIn } from './timers.ts';
+import { TIMER_SETTINGS, timersOf, timerValueIn } from './timers.ts';
 import { operationOf } from './test-write.ts';
 
 /**
@@ -87,7 +87,7 @@ const opposite = (timers: Timers): Timers => (timers === 'real' ? 'watchable' : 
 function configOn(config: SystemConfig, timers: Timers): SystemConfig {
   let next = config;
   for (const setting of TIMER_SETTINGS) {
-    const value = settingOn(setting, valueIn(config, setting), timers);
+    const value = settingOn(setting, timerValueIn(config, setting), timers);
     next = { ...next, [setting.group]: { ...next[setting.group], [setting.name]: value } };
   }
   // Rounding, or scaling only one setting of a pair, must not break the inequalities that `validate.ts` requires.
@@ -138,7 +138,7 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
  * timers.
  */
 function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
-  return inOrder(
+  return sortCommands(
     commands.map((command) => {
       const operation = operationOf(command, commands);
       if (operation === undefined) return commandOn(command, timers);
@@ -154,7 +154,7 @@ function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {
   // The cost of a row is not scaled, because it is relative to the rate of the load, which stays the same.
   if (command.do === 'slowView') return { ...command, at };
   let next = { ...command, at };
-  for (const [field, param] of Object.entries<Param>(DECLARATIONS[command.do].params)) {
+  for (const [field, param] of Object.entries<Param>(ACTION_DECLARATIONS[command.do].params)) {
     const range = rangeOf(param);
     if (range !== null) next = withScaled(next, [field], timers, range);
   }
@@ -188,7 +188,7 @@ function pdOptionOn({ name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }
 
 /** Restores a story's length and hibernation setting after a switch back to fast timers, since production timers could not preserve them. */
 function restored(switched: ScenarioDoc, real: ScenarioDoc): ScenarioDoc {
-  const { untilUs, hibernate } = rowOf(real.id)?.onFastTimers ?? {};
+  const { untilUs, hibernate } = storyRowOf(real.id)?.onFastTimers ?? {};
   const { config } = switched;
   return {
     ...switched,

@@ -1,35 +1,42 @@
-import type { CityReads, FailureRun, LayoutRun, Range, Remedy, RestRun } from '../../model/layouts.ts';
+import type {
+  CityReads,
+  FailureRun,
+  LayoutRun,
+  SeedMinMax,
+  Remedy,
+  HealthyRun,
+} from '../../model/layouts.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { citiesOf } from '../document/cities.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import type { LayoutFailure } from './failures.ts';
-import { READS_RUN, restRun } from './runs.ts';
+import { READS_RUN_ID, healthyRunId } from './runs.ts';
 
 /** The finished runs of a layout by run id, each list in the order of the seeds. */
-export type KnownRuns = Readonly<Record<string, readonly LayoutRun[] | undefined>>;
+export type FinishedLayoutRuns = Readonly<Record<string, readonly LayoutRun[] | undefined>>;
 
 /** One cell of the layouts table: the result of one failure in one layout, over all seeds. */
-export interface Cell {
+export interface FailureCell {
   readonly failure: LayoutFailure;
   readonly runs: readonly [FailureRun, ...FailureRun[]];
   readonly violated: readonly string[];
   /** What an operator must do, in the first seed that needs one; null if no seed does. */
   readonly remedy: Remedy | null;
   /** How many of the layout's `regions` stop. If any seed needs an operator, only such seeds count. */
-  readonly stoppedRegions: Range;
+  readonly stoppedRegions: SeedMinMax;
   readonly regions: number;
   /** The time without write service, and the write latency afterwards. Both are null if any seed needs an operator. */
-  readonly withoutServiceMs: Range | null;
-  readonly writeMsAfter: Range | null;
-  readonly slowestMsAfter: Range | null;
-  readonly lostWrites: Range | null;
+  readonly withoutServiceMs: SeedMinMax | null;
+  readonly writeMsAfter: SeedMinMax | null;
+  readonly slowestMsAfter: SeedMinMax | null;
+  readonly lostWrites: SeedMinMax | null;
   /** Which writes are clearly slower after the failure, in some seed: most, or only those of some Regions. */
   readonly slower: 'most' | 'some' | null;
   /** True if a changefeed is stuck at the end of the run, in some seed. */
   readonly isStandbyStuck: boolean;
 }
 
-export interface AtRest {
+export interface HealthyMetrics {
   /** The write latency from each zone; null if no write was answered, and absent until it has been measured. */
   readonly writeMs: Readonly<Record<string, number | null>>;
   /** The bytes between zones and between cities per write, with clients in the application's zone. */
@@ -47,7 +54,7 @@ export interface AtRest {
 export const SLOWER_RATIO = 1.3;
 
 /** Summarizes the runs of one failure as a table cell; null until one seed has finished. */
-export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
+export function cellOf(failure: LayoutFailure, known: FinishedLayoutRuns): FailureCell | null {
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
   const runs = [first, ...others] as const;
@@ -60,11 +67,14 @@ export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
     remedy: lasting[0]?.remedy ?? null,
     stoppedRegions: { min: Math.min(...stopped), max: Math.max(...stopped) },
     regions: first.regions,
-    withoutServiceMs: rangeOf(runs.map((run) => run.withoutServiceMs)),
-    writeMsAfter: rangeOf(runs.map((run) => run.writeMsAfter)),
-    slowestMsAfter: rangeOf(runs.map((run) => run.slowestMsAfter)),
-    lostWrites: rangeOf(runs.map((run) => run.lostWrites)),
-    slower: slowerIn(runs, known[restRun(failure.home)]?.find((run) => run.is === 'rest')?.writeMs ?? null),
+    withoutServiceMs: minMaxOf(runs.map((run) => run.withoutServiceMs)),
+    writeMsAfter: minMaxOf(runs.map((run) => run.writeMsAfter)),
+    slowestMsAfter: minMaxOf(runs.map((run) => run.slowestMsAfter)),
+    lostWrites: minMaxOf(runs.map((run) => run.lostWrites)),
+    slower: slowerIn(
+      runs,
+      known[healthyRunId(failure.home)]?.find((run) => run.is === 'rest')?.writeMs ?? null,
+    ),
     isStandbyStuck: runs.some(({ standby }) => standby !== null && isStuck(standby)),
   };
 }
@@ -73,7 +83,7 @@ export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
  * Returns which writes are slower after the failure. An application that runs elsewhere for the whole run was slow before it too, so it is
  * also compared with `homeMs`.
  */
-function slowerIn(runs: readonly FailureRun[], homeMs: number | null): Cell['slower'] {
+function slowerIn(runs: readonly FailureRun[], homeMs: number | null): FailureCell['slower'] {
   const isAbove = (after: number | null, before: number | null) =>
     (after ?? 0) > SLOWER_RATIO * (before ?? Infinity);
   if (runs.some((run) => isAbove(run.writeMsAfter, run.writeMsBefore) || isAbove(run.writeMsAfter, homeMs)))
@@ -82,7 +92,7 @@ function slowerIn(runs: readonly FailureRun[], homeMs: number | null): Cell['slo
 }
 
 /** Returns the minimum and maximum of the values; null if there are none or any is null. */
-export function rangeOf(values: readonly (number | null)[]): Range | null {
+export function minMaxOf(values: readonly (number | null)[]): SeedMinMax | null {
   const known = values.filter((value) => value !== null);
   return known.length === 0 || known.length < values.length
     ? null
@@ -93,8 +103,8 @@ export function rangeOf(values: readonly (number | null)[]): Range | null {
  * Returns the worst cell, judged in this order: a violated check, an operator is needed, writes are lost, a longer outage, more Regions
  * stop, slower writes, a standby that falls behind.
  */
-export function worstOf(cells: readonly Cell[]): Cell | undefined {
-  const weights = (cell: Cell) => [
+export function worstOf(cells: readonly FailureCell[]): FailureCell | undefined {
+  const weights = (cell: FailureCell) => [
     cell.violated.length,
     Number(cell.remedy !== null),
     cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
@@ -106,7 +116,7 @@ export function worstOf(cells: readonly Cell[]): Cell | undefined {
     Number(cell.isStandbyStuck),
     cell.withoutServiceMs?.max ?? 0,
   ];
-  const worseFirst = (a: Cell, b: Cell) => {
+  const worseFirst = (a: FailureCell, b: FailureCell) => {
     const ofA = weights(a);
     return (
       weights(b)
@@ -118,11 +128,11 @@ export function worstOf(cells: readonly Cell[]): Cell | undefined {
 }
 
 /** Returns a layout's metrics without a failure, each the median over the seeds. */
-export function atRestOf(layout: ScenarioDoc, known: KnownRuns): AtRest {
+export function healthyMetricsOf(layout: ScenarioDoc, known: FinishedLayoutRuns): HealthyMetrics {
   const { azs, clientAz } = layout.cluster;
-  const from = (zone: string) => (known[restRun(zone)] ?? []).filter((run) => run.is === 'rest');
-  const atHome = (figure: (run: RestRun) => number | null) => medianOf(from(clientAz).map(figure));
-  const reads = (known[READS_RUN] ?? []).filter((run) => run.is === 'reads');
+  const from = (zone: string) => (known[healthyRunId(zone)] ?? []).filter((run) => run.is === 'rest');
+  const atHome = (figure: (run: HealthyRun) => number | null) => medianOf(from(clientAz).map(figure));
+  const reads = (known[READS_RUN_ID] ?? []).filter((run) => run.is === 'reads');
   const readsIn = (city: string): CityReads => ({
     leaderMs: medianOf(reads.map(({ cities }) => cities[city]?.leaderMs ?? null)),
     staleMs: medianOf(reads.map(({ cities }) => cities[city]?.staleMs ?? null)),

@@ -21,7 +21,7 @@ export const FAILURE_KINDS = [
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** The latency that a slow link adds to the round trip. */
-export const SLOWER_US = 100 * US_PER_MS;
+export const SLOW_LINK_EXTRA_US = 100 * US_PER_MS;
 
 export interface LayoutFailure {
   /** The failure's id, such as `store:a1`, `city:a`, `cut:a1/a2` or `pd-leader`. */
@@ -86,7 +86,7 @@ export function isDisaster({ cluster }: ScenarioDoc, failure: LayoutFailure): bo
 }
 
 /** Returns the actions that cause a failure, in a run whose current state is `frame`. */
-export function actionsOf(
+export function failureActionsOf(
   layout: ScenarioDoc,
   failure: LayoutFailure,
   frame: Pick<Frame, 'stores'>,
@@ -123,7 +123,7 @@ export function actionsOf(
     case 'cut-cities':
       return links('cut-link');
     case 'slow':
-      return links('slow-link', { addUs: SLOWER_US / 2 });
+      return links('slow-link', { addUs: SLOW_LINK_EXTRA_US / 2 });
     case 'pd-leader':
       return [{ do: 'kill', process: 'pd-leader' }];
     case 'capture':

@@ -3,14 +3,14 @@ import { fail, ok } from '../../base/result.ts';
 import {
   DEFAULT_CONFIG,
   DEFAULT_RUN,
-  WATCHABLE_CONFIG,
+  FAST_TIMERS_CONFIG,
   withSlowStoreEviction,
 } from '../document/defaults.ts';
 import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { withTimers } from '../document/with-timers.ts';
-import { TIMER_SETTINGS, valueIn } from '../document/timers.ts';
+import { TIMER_SETTINGS, timerValueIn } from '../document/timers.ts';
 import { formatDuration } from '../../model/time.ts';
 
 /** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
@@ -74,7 +74,7 @@ export function copiesOf({ cluster }: ScenarioDoc): number {
  */
 function pastedConfig(config: SystemConfig): SystemConfig {
   const groups = Object.entries(config).map(([name, group]) => {
-    const fast: Record<string, unknown> = WATCHABLE_CONFIG[name as keyof SystemConfig];
+    const fast: Record<string, unknown> = FAST_TIMERS_CONFIG[name as keyof SystemConfig];
     const own = Object.entries(group).filter(([setting, value]) => value !== fast[setting]);
     return [name, { ...DEFAULT_CONFIG[name as keyof SystemConfig], ...Object.fromEntries(own) }];
   });
@@ -127,9 +127,9 @@ function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
 }
 
 /** Returns the timers in which a layout differs from production, written as for `--set`. */
-export function ownTimersOf({ config }: ScenarioDoc): string[] {
+export function customTimersOf({ config }: ScenarioDoc): string[] {
   const periods = TIMER_SETTINGS.filter(
-    (setting) => setting.kind.type === 'time' && valueIn(config, setting) !== setting.real,
+    (setting) => setting.kind.type === 'time' && timerValueIn(config, setting) !== setting.real,
   );
   const ticks = (['heartbeatTicks', 'electionTicks'] as const).filter(
     (name) => config.raft[name] !== DEFAULT_CONFIG.raft[name],
@@ -137,7 +137,7 @@ export function ownTimersOf({ config }: ScenarioDoc): string[] {
   return [
     ...periods.map(
       (setting) =>
-        `config.${setting.group}.${setting.name}=${formatDuration(Number(valueIn(config, setting)))}`,
+        `config.${setting.group}.${setting.name}=${formatDuration(Number(timerValueIn(config, setting)))}`,
     ),
     ...ticks.map((name) => `config.raft.${name}=${config.raft[name]}`),
   ];

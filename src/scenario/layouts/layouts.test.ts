@@ -13,7 +13,7 @@ import { droppedSettings } from './dropped.ts';
 import { failuresOf } from './failures.ts';
 import { copiesOf, layoutOf } from './layout.ts';
 import { PRESET_IDS, presetLayout } from './presets.ts';
-import { loaded, readsScenario } from './runs.ts';
+import { scenarioWithLoad, readsScenario } from './runs.ts';
 
 test.each(PRESET_IDS)('%s is a document, and a layout as it is', (id) => {
   const preset = presetLayout(id);
@@ -41,7 +41,7 @@ test('every story gives a layout whose runs are valid, or one line that says why
     expect(layout.value.config.pd.schedulers, id).toContain('evict-slow-store');
     const job = { layout: layout.value, seed: 1 };
     const runs = (['txn', 'raw'] as const).map((load) =>
-      loaded({ ...job, load }, job.layout.cluster.clientAz, 1),
+      scenarioWithLoad({ ...job, load }, job.layout.cluster.clientAz, 1),
     );
     return [...runs, readsScenario(job)].flatMap((run) => validate(run)?.replace(/^/, `${id}: `) ?? []);
   });

@@ -4,19 +4,19 @@ import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 
 /** The cities of a layout's zones, and the round trips between them. An imported cluster does not provide these. */
-export interface Places {
+export interface CityMap {
   readonly cityOf: ReadonlyMap<ZoneId, string>;
   /** The round trip between each two cities, keyed by {@link pairKey}. */
   readonly roundTripsUs: ReadonlyMap<string, number>;
 }
 
 /** The default round trip between two cities. */
-export const USUAL_ROUND_TRIP_US = 30_000;
+export const DEFAULT_CITY_ROUND_TRIP_US = 30_000;
 
 export const pairKey = (a: string, b: string): string => [a, b].sort().join(' ');
 
 /** Returns a layout's cities and round trips, with the cities named a, b, c … in order. */
-export function placesOf(layout: ScenarioDoc): Places {
+export function cityMapOf(layout: ScenarioDoc): CityMap {
   const cities = citiesOf(layout).map(({ zones }, i) => ({ id: String.fromCharCode(97 + i), zones }));
   const apart = cities.flatMap((a, i) =>
     cities
@@ -30,7 +30,7 @@ export function placesOf(layout: ScenarioDoc): Places {
 }
 
 /** Applies cities and round trips to a layout. Zones of one city keep the latency of the network settings. */
-export function withPlaces(layout: ScenarioDoc, { cityOf, roundTripsUs }: Places): ScenarioDoc {
+export function withCityMap(layout: ScenarioDoc, { cityOf, roundTripsUs }: CityMap): ScenarioDoc {
   const { distances: _, ...cluster } = layout.cluster;
   const azs = cluster.azs.map((zone) => ({ ...zone, city: cityOf.get(zone.id) ?? 'a' }));
   const distances = azs.flatMap((a, i) =>
@@ -39,7 +39,7 @@ export function withPlaces(layout: ScenarioDoc, { cityOf, roundTripsUs }: Places
       .filter((b) => a.city !== b.city)
       .map((b) => ({
         between: [a.id, b.id],
-        roundTripUs: roundTripsUs.get(pairKey(a.city, b.city)) ?? USUAL_ROUND_TRIP_US,
+        roundTripUs: roundTripsUs.get(pairKey(a.city, b.city)) ?? DEFAULT_CITY_ROUND_TRIP_US,
       })),
   );
   return { ...layout, cluster: { ...cluster, azs, ...(distances.length > 0 && { distances }) } };

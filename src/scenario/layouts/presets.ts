@@ -24,7 +24,7 @@ export const PRESET_IDS = [
 export type PresetId = (typeof PRESET_IDS)[number];
 
 /** The layout presets that are compared by default. */
-export const USUAL_PRESETS: readonly PresetId[] = [
+export const DEFAULT_PRESETS: readonly PresetId[] = [
   'three-zones',
   'two-cities-2-2-1',
   'three-cities',
@@ -37,7 +37,7 @@ export interface LayoutsRequest {
   readonly load: LayoutLoad;
 }
 
-export const USUAL_REQUEST: LayoutsRequest = { of: USUAL_PRESETS, load: 'txn' };
+export const DEFAULT_LAYOUTS_REQUEST: LayoutsRequest = { of: DEFAULT_PRESETS, load: 'txn' };
 
 const ROUND_TRIPS_MS: Readonly<Record<string, number>> = { ab: 30, ac: 60, bc: 60 };
 const PD_PRIORITIES: Readonly<Record<string, number>> = { a: 3, b: 2, c: 1 };

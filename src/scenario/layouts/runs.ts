@@ -28,13 +28,13 @@ export interface LayoutJob {
 }
 
 /** The result of one run of a layout. `outcome` is as of the time at which an operator would act. */
-export type LayoutAnswer = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
+export type LayoutJobResult = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
 
 /** The seeds for layout runs: those of the page, and the command line's default. */
 export const LAYOUT_SEEDS = [1, 2, 3] as const;
 
-export const READS_RUN = 'reads';
-export const restRun = (zone: ZoneId): string => `rest:${zone}`;
+export const READS_RUN_ID = 'reads';
+export const healthyRunId = (zone: ZoneId): string => `rest:${zone}`;
 
 const THINK_US = 300 * US_PER_MS;
 const ACCOUNTS_EACH = 10;
@@ -56,18 +56,22 @@ const URGENCY: readonly FailureKind[] = [
 ];
 
 /** Returns the run ids for one seed, the most useful first. `only` limits which failures are included. */
-export function runsOf(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
+export function layoutRunIds(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
   const failures = failuresOf(layout)
     .filter(({ id }) => only?.includes(id) ?? true)
     .sort((a, b) => URGENCY.indexOf(a.kind) - URGENCY.indexOf(b.kind));
-  return [...layout.cluster.azs.map(({ id }) => restRun(id)), ...failures.map(({ id }) => id), READS_RUN];
+  return [
+    ...layout.cluster.azs.map(({ id }) => healthyRunId(id)),
+    ...failures.map(({ id }) => id),
+    READS_RUN_ID,
+  ];
 }
 
 /**
  * Returns a layout's scenario with its workload in `zone` and no failure. Each Region has its own thread, so a stuck Region does not block
  * the others.
  */
-export function loaded(
+export function scenarioWithLoad(
   { layout, load, seed }: Omit<LayoutJob, 'run'>,
   zone: ZoneId,
   untilUs: number,
@@ -99,7 +103,7 @@ export function loaded(
 
 /** Returns the scenario that measures a leader read and a stale read from each city. It always has a bank, since readers need one. */
 export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>): ScenarioDoc {
-  const base = loaded({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
+  const base = scenarioWithLoad({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
   const readers = citiesOf(layout)
     .slice(0, (LIMITS.workloads - 1) / 2)
     .flatMap(({ zones }, i): ReadsWorkload[] => {
@@ -128,7 +132,7 @@ export function cellScenario(
     const { at, action } = must(parsed.ok ? parsed.value : null, `the command ${text}`);
     return { at, ...action };
   });
-  const scenario = loaded(job, failure.from, Math.max(WATCHED_UNTIL, played.untilMs * US_PER_MS));
+  const scenario = scenarioWithLoad(job, failure.from, Math.max(WATCHED_UNTIL, played.untilMs * US_PER_MS));
   return {
     ...scenario,
     id: withSuffix(job.layout.id, '-layout'),

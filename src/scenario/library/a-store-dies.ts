@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { firstLight } from './first-light.ts';
 import { story } from './story.ts';
 
@@ -23,7 +23,7 @@ export const aStoreDies = story({
       { id: 'dr', name: 'Far away' },
     ],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     {
       kind: 'mixed',

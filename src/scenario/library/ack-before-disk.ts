@@ -1,7 +1,7 @@
-import { at, drill } from './drill.ts';
+import { at, scriptedStory } from './drill.ts';
 
 /** The story of the Raft paper's figure 2 rule that a peer must persist its state before it answers. */
-export const ackBeforeDisk = drill({
+export const ackBeforeDisk = scriptedStory({
   id: 'ack-before-disk',
   title: 'Two disks stall, then the power fails',
   shows:

@@ -1,4 +1,4 @@
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { at } from './drill.ts';
 import { story } from './story.ts';
 
@@ -9,9 +9,9 @@ export const addressReused = story({
     'Store 1 is removed, and its machine rejoins as store 5. The capture has had a stream to that address before, and must now use the new store id. ' +
     'Without R-STORE-ID it keeps asking for store 1, and the lag grows for ever.',
   seed: 1,
-  cluster: CAPTURED,
-  config: BARE_CONFIG,
-  workload: [traffic({ threads: 2, endAtUs: at(7), thinkUs: at(0.1) })],
+  cluster: CDC_CLUSTER,
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ threads: 2, endAtUs: at(7), thinkUs: at(0.1) })],
   commands: [
     { at: at(1), do: 'addStore', az: 'az-1' },
     { at: at(1.5), do: 'deleteStore', store: 1 },

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const alertsFire = story({
@@ -13,7 +13,7 @@ export const alertsFire = story({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: {
-    ...bankInto(''),
+    ...bankClusterWithSink(''),
     changefeeds: [
       {
         ...{ id: 'cf-queue', atUs: 0, startKey: '', endKey: '', spans: 1 },
@@ -25,7 +25,7 @@ export const alertsFire = story({
       },
     ],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFERS, thinkUs: 200 * US_PER_MS, endAtUs: 14 * US_PER_S }],
   commands: [
     { at: 1_500 * US_PER_MS, do: 'kill', process: 'kafka-1' },

@@ -1,21 +1,21 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of placement by zone (PD location labels): a Region's replicas belong in different zones. */
-export const zoneMove = drill({
+export const zoneMove = scriptedStory({
   id: 'az-move',
   title: 'PD restores zone isolation',
   shows:
     'An operator puts two replicas of a Region into one zone. PD’s placement checker moves one to the zone that has none. The inspector shows the joint ' +
     'configuration during the move.',
   config: {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     pd: {
-      ...WATCHABLE_CONFIG.pd,
+      ...FAST_TIMERS_CONFIG.pd,
       schedulers: ['joint-state-checker'],
       storeLimitPerMinute: 600,
     },
-    store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],
@@ -25,7 +25,7 @@ export const zoneMove = drill({
     { at: at(1), do: 'movePeer', region: 1, from: 3, to: 4 },
     { at: at(3), do: 'pdScheduler', name: 'rule-checker', state: 'on' },
   ],
-  workload: [DRILL_LOAD],
+  workload: [SCRIPTED_STORY_LOAD],
   untilUs: at(8),
   beats: [
     {

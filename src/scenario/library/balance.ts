@@ -1,16 +1,16 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story in which PD moves replicas to empty stores. */
-export const balance = drill({
+export const balance = scriptedStory({
   id: 'balance',
   title: 'Scale-out: PD fills new stores',
   shows:
     'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. With ' +
     'only six Regions its tolerance is reached early: the stores end up uneven, and leaders are not balanced.',
   config: {
-    ...WATCHABLE_CONFIG,
-    store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    ...FAST_TIMERS_CONFIG,
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
   },
   cluster: {
     stores: ['az-1', 'az-2', 'az-3', 'az-1', 'az-2', 'az-3'].map((zone) => ({ az: zone })),
@@ -25,7 +25,7 @@ export const balance = drill({
     { at: at(3), do: 'pdScheduler', name: 'balance-region', state: 'on' },
     { at: at(3), do: 'pdScheduler', name: 'balance-leader', state: 'on' },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(8) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(8) }],
   untilUs: at(10),
   beats: [
     {

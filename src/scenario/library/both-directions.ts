@@ -1,6 +1,6 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { CAPTURED } from './captured.ts';
+import { CDC_CLUSTER } from './captured.ts';
 import { at } from './drill.ts';
 import { story } from './story.ts';
 
@@ -22,10 +22,10 @@ export const bothDirections = story({
     'Without R-BDR-SOURCE a restarted capture forgets the mark, and old balances come back and overwrite new ones.',
   seed: 3,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, bdrMode: true }],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     { ...BANK, id: 'here' },
     { ...BANK, id: 'there', cluster: 'recovery', firstAccount: 5 },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** A story in which every stage between apply and the downstream cluster is slow enough for races to happen. */
@@ -11,23 +11,23 @@ export const busyChangefeed = story({
     'matters here: switch one off and see which check fails.',
   seed: 3,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     splitKeys: ['g', 'm', 's'],
     changefeeds: [{ id: 'cf-1', atUs: 1_200 * US_PER_MS, startKey: '', endKey: '', spans: 2 }],
   },
   config: {
-    ...BARE_CONFIG,
-    store: { ...BARE_CONFIG.store, applyBatchUs: 6 * US_PER_MS },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    store: { ...NO_SAFE_INTERVAL_CONFIG.store, applyBatchUs: 6 * US_PER_MS },
     cdc: {
-      ...BARE_CONFIG.cdc,
+      ...NO_SAFE_INTERVAL_CONFIG.cdc,
       minTsIntervalUs: 40 * US_PER_MS,
       endpointTaskUs: 2 * US_PER_MS,
       scanConcurrency: 1,
       scanBytesPerS: 12_000,
     },
-    ticdc: { ...BARE_CONFIG.ticdc, sinkTickUs: 100 * US_PER_MS },
+    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, sinkTickUs: 100 * US_PER_MS },
   },
-  workload: [traffic()],
+  workload: [mixedTraffic()],
   beats: [
     {
       id: 'start',

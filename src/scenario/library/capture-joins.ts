@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, tablesInto } from './table-parts.ts';
+import { bankAndJournal, tablesClusterWithSink } from './table-parts.ts';
 
 export const captureJoins = story({
   id: 'capture-joins',
@@ -13,11 +13,11 @@ export const captureJoins = story({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: {
-    ...tablesInto('mysql://root@mysql-1:3306/'),
+    ...tablesClusterWithSink('mysql://root@mysql-1:3306/'),
     captures: [{ az: 'az-1' }],
     tables: ['journal', 'loans', 'cards', 'fees', 'audit'].map((name) => ({ name })),
   },
-  config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
+  config: { ...FAST_TIMERS_CONFIG, ticdc: { ...FAST_TIMERS_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
   workload: bankAndJournal(19, 160),
   commands: [
     { at: 2 * US_PER_S, do: 'addCapture', az: 'az-2' },

@@ -1,10 +1,10 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import { FOUR_ZONES } from './story.ts';
 
 /** The cluster for stories about change data capture: a capture, a changefeed, and a downstream cluster in a fourth zone. */
-export const CAPTURED: Partial<ClusterSpec> = {
+export const CDC_CLUSTER: Partial<ClusterSpec> = {
   azs: FOUR_ZONES,
   etcd: { az: 'az-1' },
   captures: [{ az: 'az-1' }],
@@ -13,13 +13,13 @@ export const CAPTURED: Partial<ClusterSpec> = {
 };
 
 /** Fast timers without the safe interval, so that captures do not mask a store's timestamp errors (migration#196). */
-export const BARE_CONFIG = {
-  ...WATCHABLE_CONFIG,
-  ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 },
+export const NO_SAFE_INTERVAL_CONFIG = {
+  ...FAST_TIMERS_CONFIG,
+  ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 0 },
 };
 
 /** Returns a workload of puts and deletes over the whole key space, from the start until `endAtUs`. */
-export function traffic(more: Partial<Extract<WorkloadSpec, { kind: 'mixed' }>> = {}): WorkloadSpec {
+export function mixedTraffic(more: Partial<Extract<WorkloadSpec, { kind: 'mixed' }>> = {}): WorkloadSpec {
   return {
     kind: 'mixed',
     id: 'traffic',

@@ -1,6 +1,6 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, drill, DRILL_LOAD, release } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
 const unheard = (store: number): ScenarioCommand => ({
@@ -15,7 +15,7 @@ const unheard = (store: number): ScenarioCommand => ({
  * The story of a retried compare-and-swap: client-go retries `StaleCommand`, which its own comment calls undetermined
  * (internal/locate/region_request.go).
  */
-export const casSentTwice = drill({
+export const casSentTwice = scriptedStory({
   id: 'cas-sent-twice',
   title: 'A compare-and-swap that finds its own value',
   shows:
@@ -23,20 +23,27 @@ export const casSentTwice = drill({
     'client reports an unknown result. Without R-CAS-ONCE it sends the swap again, as client-go does: it finds its own value and reports that the lock is ' +
     'taken. Nobody will ever release that lock.',
   config: {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     // The client's timeout outlasts the cut link, and a short log makes the new leader send a snapshot.
-    client: { ...WATCHABLE_CONFIG.client, rpcTimeoutUs: at(10) },
-    raft: { ...WATCHABLE_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
+    client: { ...FAST_TIMERS_CONFIG.client, rpcTimeoutUs: at(10) },
+    raft: { ...FAST_TIMERS_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
   },
   workload: [
-    { ...DRILL_LOAD, threads: 2, readPercent: 0, startAtUs: at(4), endAtUs: at(9.5), thinkUs: at(0.06) },
+    {
+      ...SCRIPTED_STORY_LOAD,
+      threads: 2,
+      readPercent: 0,
+      startAtUs: at(4),
+      endAtUs: at(9.5),
+      thinkUs: at(0.06),
+    },
   ],
   commands: [
     unheard(2),
     unheard(3),
     { at: at(1), do: 'cas', key: 'lock', value: 'mine' },
-    release(6, 'from-2'),
-    release(6, 'from-3'),
+    healFault(6, 'from-2'),
+    healFault(6, 'from-3'),
     { at: at(9), do: 'get', key: 'lock' },
   ],
   untilUs: at(10),

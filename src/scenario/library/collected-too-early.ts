@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 export const collectedTooEarly = story({
@@ -11,15 +11,15 @@ export const collectedTooEarly = story({
     'cluster keeps deleted keys for ever. With config.ticdc.gcTtlUs set to 2s, the protection expires first, and the changefeed fails with ' +
     'ErrGCTTLExceeded.',
   seed: 21,
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   /** Real clusters keep versions for ten minutes. This story keeps them for two seconds, and every server checks twice a second. */
   config: {
-    ...BARE_CONFIG,
-    pd: { ...BARE_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
-    store: { ...BARE_CONFIG.store, gcPollUs: 500 * US_PER_MS },
-    ticdc: { ...BARE_CONFIG.ticdc, gcUpdateUs: 500 * US_PER_MS },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    pd: { ...NO_SAFE_INTERVAL_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
+    store: { ...NO_SAFE_INTERVAL_CONFIG.store, gcPollUs: 500 * US_PER_MS },
+    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, gcUpdateUs: 500 * US_PER_MS },
   },
-  workload: [traffic({ endAtUs: 5 * US_PER_S, thinkUs: 60 * US_PER_MS })],
+  workload: [mixedTraffic({ endAtUs: 5 * US_PER_S, thinkUs: 60 * US_PER_MS })],
   commands: [
     { at: 3 * US_PER_S, do: 'pauseChangefeed', changefeed: 'cf-1' },
     { at: 8_500 * US_PER_MS, do: 'resumeChangefeed', changefeed: 'cf-1' },

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const behindIndex = story({
   id: 'ddl-behind-index',
@@ -12,8 +12,8 @@ export const behindIndex = story({
   untilUs: 50 * US_PER_S,
   stopWhenDrained: true,
   // With `write-timeout=1s` plus the 5 s that TiCDC adds, a statement times out after 6 s instead of 125 s.
-  cluster: tablesInto('mysql://root@tidb-1:4000/?write-timeout=1s', 2_600_000),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@tidb-1:4000/?write-timeout=1s', 2_600_000),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(20, 300),
   commands: [
     { ...ddlAt(1_000), op: 'addIndex', table: 'journal', column: 'amount' },

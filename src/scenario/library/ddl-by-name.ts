@@ -1,9 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
-import { ddlAt, tablesInto } from './table-parts.ts';
+import { ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const SINK = 'mysql://root@mysql-1:3306/';
 const endAtUs = 10 * US_PER_S;
@@ -18,7 +18,7 @@ export const byName = story({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: {
-    ...tablesInto(SINK),
+    ...tablesClusterWithSink(SINK),
     splitKeys: ['t3_r0', 't4_r0', 't998_r0'],
     tables: [{ name: 'journal' }, { name: 'drafts' }],
     changefeeds: [
@@ -33,7 +33,7 @@ export const byName = story({
       },
     ],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     { ...TRANSFERS, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
     { ...ROWS, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const TOPIC =
   'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value';
@@ -14,8 +14,8 @@ export const columnFirst = story({
   seed: 4,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto(TOPIC),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink(TOPIC),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(6, 40),
   commands: [
     { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 /** The story with every kind of schema change once. In a sweep, the nemesis adds more. */
 export const everyDdl = story({
@@ -13,8 +13,8 @@ export const everyDdl = story({
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(9),
   commands: [
     { ...ddlAt(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

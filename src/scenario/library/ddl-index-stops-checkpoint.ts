@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const indexStopsCheckpoint = story({
   id: 'ddl-index-stops-checkpoint',
@@ -11,8 +11,8 @@ export const indexStopsCheckpoint = story({
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/', 1_400_000),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/', 1_400_000),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(18, 200),
   commands: [
     { ...ddlAt(2_000), op: 'addIndex', table: 'journal', column: 'amount' },

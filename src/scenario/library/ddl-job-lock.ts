@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const jobLock = story({
   id: 'ddl-job-lock',
@@ -11,8 +11,8 @@ export const jobLock = story({
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(10),
   commands: [
     // Store 3 leads the Region of the DDL job table. The link is cut between the job's lock and its commit.

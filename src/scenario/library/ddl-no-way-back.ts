@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { POINTS_AND_LOG, SECOND_CLUSTER } from './disasters.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { SYNCPOINTS_AND_REDO, DOWNSTREAM_CLUSTER } from './disasters.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { bankAndJournal } from './table-parts.ts';
 
@@ -16,13 +16,13 @@ export const noWayBack = story({
   untilUs: 14 * US_PER_S,
   cluster: {
     captures: [{ az: 'az-2' }, { az: 'az-3' }],
-    recovery: SECOND_CLUSTER,
+    recovery: DOWNSTREAM_CLUSTER,
     azs: FOUR_ZONES,
     splitKeys: ['t3_r0', 't998_r0'],
     tables: [{ name: 'journal' }],
-    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, ...POINTS_AND_LOG }],
+    changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, ...SYNCPOINTS_AND_REDO }],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(7),
   commands: [
     { at: 2_100 * US_PER_MS, do: 'ddl', op: 'truncateTable', table: 'journal' },

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, OWNER_APART, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } from './table-parts.ts';
 
 export const pausedMidway = story({
   id: 'ddl-paused-midway',
@@ -11,11 +11,11 @@ export const pausedMidway = story({
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(8),
   commands: [
-    ...OWNER_APART,
+    ...OWNER_WITHOUT_SPANS,
     {
       at: 3 * US_PER_S,
       do: 'fault',

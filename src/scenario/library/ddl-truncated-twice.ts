@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, OWNER_APART, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } from './table-parts.ts';
 
 export const truncatedTwice = story({
   id: 'ddl-truncated-twice',
@@ -11,11 +11,11 @@ export const truncatedTwice = story({
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: WATCHABLE_CONFIG,
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
+  config: FAST_TIMERS_CONFIG,
   workload: bankAndJournal(9),
   commands: [
-    ...OWNER_APART,
+    ...OWNER_WITHOUT_SPANS,
     // Reports reach the owner late, so the checkpoint stays at the TRUNCATE while later rows are written downstream.
     {
       at: 3 * US_PER_S,

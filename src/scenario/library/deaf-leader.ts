@@ -1,12 +1,12 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 import { cutBetween } from './line-faults.ts';
 
 const TICK_US = 50 * US_PER_MS;
 
 /** The story of a leader that no follower hears (Raft thesis, 6.2). */
-export const deafLeader = drill({
+export const deafLeader = scriptedStory({
   id: 'deaf-leader',
   title: 'Check-quorum: an isolated leader steps down',
   shows:
@@ -14,10 +14,10 @@ export const deafLeader = drill({
     'keep waiting while another store leads.',
   // Elections take half as long as in other stories, so that events long after an election still fit into this one.
   config: {
-    ...WATCHABLE_CONFIG,
-    raft: { ...WATCHABLE_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },
+    ...FAST_TIMERS_CONFIG,
+    raft: { ...FAST_TIMERS_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },
   },
-  workload: [{ ...DRILL_LOAD, endAtUs: at(4) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(4) }],
   commands: [cutBetween(1.5, 'cut-2', 1, 2), cutBetween(1.5, 'cut-3', 1, 3)],
   untilUs: at(14),
   beats: [

@@ -1,14 +1,14 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory } from './drill.ts';
 
 /** The story of why a read index is valid only once a quorum has confirmed the leader (Raft thesis, 6.4). */
-export const deposedReader = drill({
+export const deposedReader = scriptedStory({
   id: 'deposed-reader',
   title: 'A stale read from a deposed leader',
   shows:
     'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must be ' +
     'confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten two seconds ago.',
-  config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, checkQuorum: false } },
+  config: { ...FAST_TIMERS_CONFIG, raft: { ...FAST_TIMERS_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [
     { at: at(1), do: 'put', key: 'a', value: 'old' },

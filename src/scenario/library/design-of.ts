@@ -1,9 +1,9 @@
-import { hasPrecautions } from '../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import type { PlottedId } from '../../model/trade-off.ts';
 import {
-  otherRecovery,
-  otherReplication,
-  otherScope,
+  withOtherRecoveryMethod,
+  withOtherReplicationMode,
+  withOtherCommitScope,
   withoutFaults,
   withoutCdc,
   withoutTimestampCache,
@@ -21,7 +21,7 @@ export function designOf(scenario: ScenarioDoc | null): DesignId | null {
   const { cluster, workload, commands } = scenario;
   if (cluster.streaming !== undefined) return 'partial-checkpoints';
   const isAboutDisaster =
-    cluster.changefeeds.some(hasPrecautions) || commands.some((each) => each.do === 'disaster');
+    cluster.changefeeds.some(hasSyncpointsOrRedo) || commands.some((each) => each.do === 'disaster');
   if (isAboutDisaster && workload.some(writesRows)) return 'undo';
   const is = subjectIdOf(scenario);
   if (is === 'relay') return 'follower-replication';
@@ -32,9 +32,9 @@ export function designOf(scenario: ScenarioDoc | null): DesignId | null {
 const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDoc | null>> = {
   'rawkv-cdc': withoutCdc,
   ticdc: withoutFaults,
-  undo: otherRecovery,
-  'partial-checkpoints': otherScope,
-  'follower-replication': otherReplication,
+  undo: withOtherRecoveryMethod,
+  'partial-checkpoints': withOtherCommitScope,
+  'follower-replication': withOtherReplicationMode,
 };
 
 /**
@@ -47,7 +47,7 @@ export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc
 }
 
 /** The headline metric on each design's card. */
-export const HEADLINES: Readonly<Record<DesignId, PlottedId>> = {
+export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
   undo: 'medianAtRiskMs',
@@ -56,6 +56,6 @@ export const HEADLINES: Readonly<Record<DesignId, PlottedId>> = {
 };
 
 /** Returns the scenario that a design's card compares it with. Compared with no CDC at all, RawKV CDC would differ only by assumed costs. */
-export function alternativeOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
+export function cardBaselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);
 }

@@ -87,6 +87,6 @@ export type DesignId = keyof typeof DESIGNS;
 export const DESIGN_IDS = Object.keys(DESIGNS) as readonly DesignId[];
 
 /** The design that lists a story; undefined for any other document. */
-export function designListing(story: string): DesignId | undefined {
+export function designOfStory(story: string): DesignId | undefined {
   return DESIGN_IDS.find((id) => DESIGNS[id].stories.some((each) => each === story));
 }

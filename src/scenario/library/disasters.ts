@@ -1,8 +1,8 @@
 import { REDO_STORE } from '../../model/recovery.ts';
-import type { Precautions } from '../../model/recovery.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_REDO_LOG, FAST_SYNCPOINTS } from '../document/baselines.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
@@ -14,8 +14,8 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** A changefeed with two spans on two captures, as two tables would have: a transfer between them arrives in two parts. */
 const CHANGEFEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
-export const POINTS_AND_LOG = { ...FAST_SYNCPOINTS, ...FAST_REDO_LOG };
-export const SECOND_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
+export const SYNCPOINTS_AND_REDO = { ...FAST_SYNCPOINTS, ...FAST_REDO_LOG };
+export const DOWNSTREAM_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
 /** Cuts one of the two captures off from the downstream cluster, so that it falls behind before the disaster. */
 const CUT: ScenarioCommand = {
@@ -37,11 +37,11 @@ type Told = Pick<Story, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Parti
 
 function disasterStory(
   told: Told,
-  prepared: Precautions,
-  recovery: ClusterSpec['recovery'] = SECOND_CLUSTER,
+  prepared: DisasterRecoverySpec,
+  recovery: ClusterSpec['recovery'] = DOWNSTREAM_CLUSTER,
 ): Story {
   return story({
-    config: WATCHABLE_CONFIG,
+    config: FAST_TIMERS_CONFIG,
     ...told,
     seed: 12,
     untilUs: 14 * US_PER_S,
@@ -217,7 +217,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    POINTS_AND_LOG,
+    SYNCPOINTS_AND_REDO,
   ),
   disasterStory(
     {
@@ -252,7 +252,7 @@ export const DISASTER_STORIES: readonly Story[] = [
         },
       ],
     },
-    POINTS_AND_LOG,
+    SYNCPOINTS_AND_REDO,
   ),
   disasterStory(
     {
@@ -313,7 +313,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       ],
     },
     FAST_SYNCPOINTS,
-    { ...SECOND_CLUSTER, splitKeys: ['t1_r4'] },
+    { ...DOWNSTREAM_CLUSTER, splitKeys: ['t1_r4'] },
   ),
   disasterStory(
     {
@@ -322,7 +322,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
-      config: { ...WATCHABLE_CONFIG, pd: { ...WATCHABLE_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
+      config: { ...FAST_TIMERS_CONFIG, pd: { ...FAST_TIMERS_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
@@ -342,7 +342,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       ],
     },
     FAST_SYNCPOINTS,
-    { ...SECOND_CLUSTER, gcLifeTimeUs: 2 * US_PER_S },
+    { ...DOWNSTREAM_CLUSTER, gcLifeTimeUs: 2 * US_PER_S },
   ),
   disasterStory(
     {
@@ -385,7 +385,7 @@ export const DISASTER_STORIES: readonly Story[] = [
     seed: 12,
     untilUs: 10 * US_PER_S,
     cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
-    config: WATCHABLE_CONFIG,
+    config: FAST_TIMERS_CONFIG,
     workload: [
       {
         ...DEFAULT_MIXED,

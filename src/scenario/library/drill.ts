@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
@@ -8,7 +8,7 @@ import { story } from './story.ts';
  * The light workload of a drill. A drill is a short scripted story on an upstream cluster alone: three stores in three zones, and two
  * Regions split at `m` (Region 1 before it, led from store 1; Region 2 after it, led from store 2).
  */
-export const DRILL_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
+export const SCRIPTED_STORY_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
   kind: 'mixed',
   id: 'load',
   threads: 4,
@@ -27,7 +27,7 @@ export function at(seconds: number): number {
 }
 
 /** Returns a command that stalls one worker of a store for one Region. */
-export function hold(
+export function stallLane(
   when: number,
   id: string,
   store: number,
@@ -54,18 +54,18 @@ export function stallDisk(when: number, store: number): ScenarioCommand {
   };
 }
 
-export function release(when: number, id: string): ScenarioCommand {
+export function healFault(when: number, id: string): ScenarioCommand {
   return { at: at(when), do: 'heal', id };
 }
 
-export function drill(
+export function scriptedStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<StoryParts>,
 ): Story {
   const { cluster, ...rest } = parts;
   return story({
     seed: 1,
-    config: WATCHABLE_CONFIG,
-    workload: [DRILL_LOAD],
+    config: FAST_TIMERS_CONFIG,
+    workload: [SCRIPTED_STORY_LOAD],
     untilUs: 8 * US_PER_S,
     rate: 0.2,
     ...rest,

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
 /** The default story: a whole system at work, calm enough to follow, with something happening every few seconds. */
@@ -19,7 +19,7 @@ export const firstLight = story({
     recovery: { stores: 1, replicas: 1, az: 'dr' },
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 4 }],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     {
       kind: 'mixed',

@@ -1,13 +1,13 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD, release } from './drill.ts';
-import { cutBetween, cutWay } from './line-faults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
+import { cutBetween, cutOneWay } from './line-faults.ts';
 import type { Story } from './story.ts';
 
 /** The stories of follower replication (tikv/rfcs#98), which was proposed for TiKV and never shipped. */
 
 const BROADCAST = {
-  ...WATCHABLE_CONFIG,
-  replication: { ...WATCHABLE_CONFIG.replication, mode: 'broadcast' },
+  ...FAST_TIMERS_CONFIG,
+  replication: { ...FAST_TIMERS_CONFIG.replication, mode: 'broadcast' },
 } as const;
 
 /** A cluster of five voters: two each in zones 1 and 2, and one in zone 3. */
@@ -27,10 +27,10 @@ const THREE_AND_LEARNERS = {
 };
 
 /** A write-only workload, with values large enough to matter for the traffic bill. */
-const WRITES = { ...DRILL_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
+const WRITES = { ...SCRIPTED_STORY_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
 
 export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
-  drill({
+  scriptedStory({
     id: 'fr-three-az-learners',
     title: 'Follower replication: one copy per zone',
     shows:
@@ -61,7 +61,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-2-2-1',
     title: 'Five voters in three zones',
     shows:
@@ -86,7 +86,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-agent-crash',
     title: 'The agent crashes',
     shows:
@@ -118,7 +118,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-agent-partition',
     title: 'The agent is cut off',
     shows:
@@ -131,7 +131,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     },
     cluster: TWO_TWO_ONE,
     workload: [WRITES],
-    commands: [cutBetween(3, 'silent', 1, 3), release(5.5, 'silent')],
+    commands: [cutBetween(3, 'silent', 1, 3), healFault(5.5, 'silent')],
     beats: [
       {
         id: 'start',
@@ -151,7 +151,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-async-fetch',
     title: 'An agent reads its log from disk',
     shows:
@@ -187,7 +187,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-zone-change',
     title: 'A replica moves, and a store is mislabelled',
     shows:
@@ -223,7 +223,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-vs-leader',
     title: 'Follower replication halves the cross-zone bill',
     shows:
@@ -253,7 +253,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-own-ack',
     title: 'An agent must not acknowledge for others',
     shows:
@@ -266,15 +266,15 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     commands: [
       { at: at(0.5), do: 'put', key: 'a', value: 'old' },
       cutBetween(1.5, 'no-4', 3, 4),
-      cutWay(1.5, 'no-2', 1, 2),
-      cutWay(1.5, 'no-5', 1, 5),
+      cutOneWay(1.5, 'no-2', 1, 2),
+      cutOneWay(1.5, 'no-5', 1, 5),
       // The write comes late, to give the viewer time to read the picture.
       { at: at(2.2), do: 'put', key: 'a', value: 'new' },
       { at: at(2.25), do: 'kill', process: 'store-1' },
       { at: at(2.25), do: 'kill', process: 'store-3' },
-      release(2.3, 'no-4'),
-      release(2.3, 'no-2'),
-      release(2.3, 'no-5'),
+      healFault(2.3, 'no-4'),
+      healFault(2.3, 'no-2'),
+      healFault(2.3, 'no-5'),
       { at: at(5), do: 'get', key: 'a' },
       { at: at(6), do: 'restart', process: 'store-1' },
       { at: at(6), do: 'restart', process: 'store-3' },
@@ -299,7 +299,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-late-read',
     title: 'Relaying for a deposed leader',
     shows:
@@ -319,7 +319,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       { at: at(1), do: 'kill', process: 'store-5' },
       { at: at(2), do: 'restart', process: 'store-5' },
       // Store 2 misses the last writes, so that it does not become the next leader.
-      cutWay(2.6, 'no-2', 1, 2),
+      cutOneWay(2.6, 'no-2', 1, 2),
       { at: at(2.8), do: 'kill', process: 'store-1' },
     ],
     beats: [
@@ -348,7 +348,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       },
     ],
   }),
-  drill({
+  scriptedStory({
     id: 'fr-trouble',
     title: 'Playground: follower replication',
     shows:
@@ -370,7 +370,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       stores: [...TWO_TWO_ONE.stores, { az: 'az-2', learners: true }],
       splitKeys: ['m'],
     },
-    workload: [{ ...DRILL_LOAD, thinkUs: 100_000, endAtUs: at(20) }],
+    workload: [{ ...SCRIPTED_STORY_LOAD, thinkUs: 100_000, endAtUs: at(20) }],
     commands: [],
     untilUs: at(40),
     beats: [

@@ -1,7 +1,7 @@
-import { at, drill } from './drill.ts';
+import { at, scriptedStory } from './drill.ts';
 
 /** The story of tikv#15035: a restarted store's vote breaks its leader's lease. */
-export const forgottenLease = drill({
+export const forgottenLease = scriptedStory({
   id: 'forgotten-lease',
   title: 'A restarted store forgets a lease',
   shows:

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 export const formerOwner = story({
@@ -11,12 +11,12 @@ export const formerOwner = story({
     'starting from an old checkpoint.',
   seed: 17,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     captures: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 3 }],
   },
-  config: BARE_CONFIG,
-  workload: [traffic({ endAtUs: 10 * US_PER_S, thinkUs: 80_000 })],
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ endAtUs: 10 * US_PER_S, thinkUs: 80_000 })],
   commands: [
     // Capture B campaigns last, so that the next owner is capture C.
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of a capture that dies with rows that it has received but not yet written. */
@@ -12,13 +12,16 @@ export const fullHands = story({
     'between there and the resolved ts.',
   seed: 11,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
-  config: { ...BARE_CONFIG, client: { ...BARE_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S } },
+  config: {
+    ...NO_SAFE_INTERVAL_CONFIG,
+    client: { ...NO_SAFE_INTERVAL_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S },
+  },
   // Most keys are written only once or twice, so that a later write does not hide a lost change.
-  workload: [traffic({ keys: 400, endAtUs: 5 * US_PER_S })],
+  workload: [mixedTraffic({ keys: 400, endAtUs: 5 * US_PER_S })],
   commands: [
     {
       at: 2 * US_PER_S,

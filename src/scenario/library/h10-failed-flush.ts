@@ -1,4 +1,4 @@
-import { cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
+import { cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 export const h10FailedFlush = timestampStory({
   id: 'h10-failed-flush',
@@ -13,7 +13,7 @@ export const h10FailedFlush = timestampStory({
     { at: ms(3_000), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_500), do: 'put', key: 'x', value: 'v1' },
     { at: ms(5_600), do: 'put', key: 'x', value: 'v2' },
-    healLine(2, ms(6_000)),
+    healLinkToPd(2, ms(6_000)),
     { at: ms(7_500), do: 'get', key: 'x' },
   ],
   beats: [

@@ -1,6 +1,6 @@
-import { CAPTURED } from './captured.ts';
+import { CDC_CLUSTER } from './captured.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 
 const slow = (from: string, to: string, addMs: number): ScenarioCommand => ({
@@ -20,12 +20,12 @@ export const h3FlushTooEarly = timestampStory({
     'older than that, so it must come after the election. Set config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe ' +
     'interval (R-SAFE-INTERVAL) saves the row, because it resubscribes from three seconds earlier.',
   config: {
-    ...WATCHABLE_CONFIG,
-    causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: ms(3_000) },
-    ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: ms(3_000) },
+    ...FAST_TIMERS_CONFIG,
+    causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: ms(3_000) },
+    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: ms(3_000) },
   },
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     splitKeys: ['m', 't'],
   },
   untilUs: ms(7_000),

@@ -1,4 +1,4 @@
-import { OLDER_CACHE_BEATS, cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
+import { OLDER_CACHE_BEATS, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 /** The first story of tikv#13520: a write is stamped by a follower, and proposed after it has become leader. */
 export const h4aStampedBeforeElected = timestampStory({
@@ -18,7 +18,7 @@ export const h4aStampedBeforeElected = timestampStory({
       with: { process: 'store-2', lane: 'storage' },
     },
     { at: ms(3_020), do: 'put', key: 'a', value: 'v2', store: 2 },
-    healLine(2, ms(3_050)),
+    healLinkToPd(2, ms(3_050)),
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_500), do: 'heal', id: 'busy' },
     { at: ms(3_900), do: 'get', key: 'a' },

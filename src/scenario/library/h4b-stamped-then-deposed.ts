@@ -1,4 +1,4 @@
-import { CAPTURED } from './captured.ts';
+import { CDC_CLUSTER } from './captured.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 
 /** The second story of tikv#13520: a write is stamped in one term, and proposed in a later one. */
@@ -8,7 +8,7 @@ export const h4bStampedThenDeposed = timestampStory({
   shows:
     'A write is stamped on store 1 and stalls before it is proposed. Leadership moves to store 2, which publishes a resolved ts, and back. The old write ' +
     'must be rejected (R-TERM-CHECK). No client would notice it, but it would land below the resolved ts.',
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   untilUs: ms(7_000),
   commands: [
     {

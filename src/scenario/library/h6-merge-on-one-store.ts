@@ -1,4 +1,4 @@
-import { cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
+import { cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 /** The control case for `h5-merge-without-flush`: one store leads both Regions, so the merge needs no flush. */
 export const h6MergeOnOneStore = timestampStory({
@@ -10,7 +10,7 @@ export const h6MergeOnOneStore = timestampStory({
   rules: { off: ['R-FLUSH-MERGE'] },
   commands: [
     cutFromPd(2),
-    healLine(2, ms(1_500)),
+    healLinkToPd(2, ms(1_500)),
     { at: ms(2_000), do: 'put', key: 'a', value: 'v1' },
     { at: ms(2_100), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_300), do: 'mergeRegion', region: 1, target: 2 },

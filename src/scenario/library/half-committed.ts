@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
 /** The story of a client that dies after sending the commit of only one key of its transaction (Percolator §2.2). */
 export const halfCommitted = story({
@@ -13,8 +13,8 @@ export const halfCommitted = story({
   seed: 2,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 2 },
-  config: WATCHABLE_CONFIG,
+  cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
+  config: FAST_TIMERS_CONFIG,
   workload: [
     twoAccounts({ endAtUs: 3 * US_PER_S }),
     twoAccounts({

@@ -1,4 +1,4 @@
-import { HLC_CONFIG, lagging, ms, timestampStory } from './timestamps-setup.ts';
+import { HLC_CONFIG, slowLinkFromPd, ms, timestampStory } from './timestamps-setup.ts';
 
 export const hlcMerge = timestampStory({
   id: 'hlc-merge',
@@ -8,7 +8,7 @@ export const hlcMerge = timestampStory({
     'timestamps and advance its clock past it (R-RMT-MERGE).',
   config: HLC_CONFIG,
   commands: [
-    lagging(2),
+    slowLinkFromPd(2),
     { at: ms(3_000), do: 'put', key: 'a', value: 'v1' },
     { at: ms(3_050), do: 'mergeRegion', region: 1, target: 2 },
     { at: ms(3_450), do: 'put', key: 'a', value: 'v2' },

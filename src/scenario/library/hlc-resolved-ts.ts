@@ -1,5 +1,5 @@
-import { CAPTURED } from './captured.ts';
-import { HLC_CONFIG, cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
+import { CDC_CLUSTER } from './captured.ts';
+import { HLC_CONFIG, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 export const hlcResolvedTs = timestampStory({
   id: 'hlc-resolved-ts',
@@ -9,7 +9,7 @@ export const hlcResolvedTs = timestampStory({
     'So the resolved ts must reach the new leader too (R-HLC-RESOLVED), or the changefeed misses its next write.',
   config: HLC_CONFIG,
   untilUs: ms(7_000),
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   commands: [
     cutFromPd(2),
     { at: ms(1_000), do: 'put', key: 'a', value: 'v1' },
@@ -23,7 +23,7 @@ export const hlcResolvedTs = timestampStory({
     },
     { at: ms(3_500), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_800), do: 'put', key: 'a', value: 'v2' },
-    healLine(2, ms(4_000)),
+    healLinkToPd(2, ms(4_000)),
     { at: ms(4_000), do: 'heal', id: 'far' },
   ],
   beats: [

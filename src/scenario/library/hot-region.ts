@@ -1,22 +1,22 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story in which one store serves all requests until its Region is split by load and a leader is moved. */
-export const hotRegion = drill({
+export const hotRegion = scriptedStory({
   id: 'hot-region',
   title: 'Load-based splitting of a hot Region',
   shows:
     'All reads and writes go to one Region, and so to one store. The store samples the reads and splits the Region at the key that divides them in half. PD ' +
     'then sees two hot Regions on one store and transfers a leader.',
   config: {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     pd: {
-      ...WATCHABLE_CONFIG.pd,
+      ...FAST_TIMERS_CONFIG.pd,
       schedulers: ['hot-region', 'joint-state-checker'],
       hotRegionOpsPerS: 40,
     },
     store: {
-      ...WATCHABLE_CONFIG.store,
+      ...FAST_TIMERS_CONFIG.store,
       regionHeartbeatUs: at(0.3),
       storeHeartbeatUs: at(0.5),
       loadSplitQps: 120,
@@ -24,7 +24,7 @@ export const hotRegion = drill({
   },
   cluster: { splitKeys: [] },
   commands: [],
-  workload: [{ ...DRILL_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: at(7) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: at(7) }],
   untilUs: at(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region, one leader: store 1 does all the work.' },

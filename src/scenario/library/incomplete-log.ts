@@ -1,8 +1,8 @@
-import { at, drill, release } from './drill.ts';
-import { lateOrder, ORDER_BEAT } from './late-order.ts';
+import { at, scriptedStory, healFault } from './drill.ts';
+import { delayedTransferCommands, TRANSFER_CAPTION } from './late-order.ts';
 
 /** The story of Raft's election restriction (Raft paper, 5.4.1). */
-export const incompleteLog = drill({
+export const incompleteLog = scriptedStory({
   id: 'incomplete-log',
   title: 'A candidate with an incomplete log',
   shows:
@@ -14,16 +14,16 @@ export const incompleteLog = drill({
   cluster: { splitKeys: [] },
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
-    ...lateOrder,
+    ...delayedTransferCommands,
     { at: at(2.8), do: 'put', key: 'a', value: 'second' },
-    release(4, 'late'),
-    release(4, 'later'),
+    healFault(4, 'late'),
+    healFault(4, 'later'),
     { at: at(6), do: 'get', key: 'a' },
   ],
   untilUs: at(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
-    ORDER_BEAT,
+    TRANSFER_CAPTION,
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 2 },

@@ -1,10 +1,10 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, release } from './drill.ts';
-import { cutBetween, cutWay, slowWay } from './line-faults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, healFault } from './drill.ts';
+import { cutBetween, cutOneWay, slowOneWay } from './line-faults.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of joint consensus (Raft paper, 6). */
-export const jointHalves = drill({
+export const jointHalves = scriptedStory({
   id: 'joint-halves',
   title: 'Joint consensus needs both majorities',
   shows:
@@ -12,7 +12,7 @@ export const jointHalves = drill({
     '(R-JOINT-BOTH-HALVES). Stores 2 and 3 are cut off before they learn that the change is committed. If the new majority were enough, stores 1 and 4 ' +
     'would acknowledge a write while stores 2 and 3 elect a leader that lacks it.',
   // The late reply of store 2 must still arrive after the link to it is cut.
-  config: withProductionKeepalive(WATCHABLE_CONFIG),
+  config: withProductionKeepalive(FAST_TIMERS_CONFIG),
   workload: [],
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],
@@ -20,17 +20,17 @@ export const jointHalves = drill({
   },
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'old' },
-    slowWay(0.9, 'late-21', 2, 1, 750_000),
+    slowOneWay(0.9, 'late-21', 2, 1, 750_000),
     { at: at(1), do: 'movePeer', region: 1, from: 3, to: 4 },
     cutBetween(1.03, 'no-3', 1, 3),
     // By now store 2 has the configuration change, and its reply is in flight.
-    cutWay(1.7, 'no-2', 1, 2),
+    cutOneWay(1.7, 'no-2', 1, 2),
     { at: at(2.5), do: 'put', key: 'a', value: 'new' },
     { at: at(2.55), do: 'fault', id: 'parted', fault: 'partition-az', with: { az: 'az-1' } },
-    release(5, 'parted'),
-    release(5, 'no-2'),
-    release(5, 'no-3'),
-    release(5, 'late-21'),
+    healFault(5, 'parted'),
+    healFault(5, 'no-2'),
+    healFault(5, 'no-3'),
+    healFault(5, 'late-21'),
     { at: at(7), do: 'get', key: 'a' },
   ],
   untilUs: at(8),

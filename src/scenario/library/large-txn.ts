@@ -1,5 +1,14 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { begin, commit, idleBank, intoMysql, load, SCRIPTED, seconds, update } from './pessimistic-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import {
+  begin,
+  commit,
+  idleBank,
+  clusterWithMysqlSink,
+  load,
+  SCRIPTED_CLIENT,
+  seconds,
+  update,
+} from './pessimistic-parts.ts';
 import { story } from './story.ts';
 
 /** A row size that fills one batch of a transaction. */
@@ -16,9 +25,9 @@ export const txnLongOrLarge = story({
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
-  config: { ...WATCHABLE_CONFIG, net: { ...WATCHABLE_CONFIG.net, crossAzUs: 3_500 } },
+  config: { ...FAST_TIMERS_CONFIG, net: { ...FAST_TIMERS_CONFIG.net, crossAzUs: 3_500 } },
   limits: { 'txn.commit-concurrency': 1 },
-  cluster: intoMysql(['t1_r10', 't1_r260']),
+  cluster: clusterWithMysqlSink(['t1_r10', 't1_r260']),
   workload: [
     { ...load('west', 0, 8, 14), thinkUs: THINK_US },
     idleBank('bank', 8, 2),
@@ -64,7 +73,7 @@ export const txnLongOrLarge = story({
     },
     {
       id: 'committed',
-      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
       caption:
         '“large” is committed. Once its last lock is gone, the tide rises and the changefeed catches up.',
     },
@@ -92,9 +101,9 @@ export const txnLargeSink = story({
     'With transaction-atomicity=table, the second gets it in one transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   cluster: {
-    ...intoMysql(['t1_r8']),
+    ...clusterWithMysqlSink(['t1_r8']),
     changefeeds: [
       { id: 'pieces', ...FEED, sink: 'mysql://root@mysql-1:3306/' },
       { id: 'whole', ...FEED, sink: 'mysql://root@mysql-2:3306/?transaction-atomicity=table' },
@@ -115,7 +124,7 @@ export const txnLargeSink = story({
     { id: 'begun', on: { at: seconds(2) }, caption: '“large” locks its rows, and sends its prewrites.' },
     {
       id: 'committed',
-      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
       caption: '“large” is committed. The capture sends it once the tide has passed it.',
     },
     {

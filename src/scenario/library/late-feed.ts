@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 export const lateChangefeed = story({
@@ -11,13 +11,16 @@ export const lateChangefeed = story({
     'behind the rows that came before it (R-FIFO-ENDPOINT).',
   seed: 1,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     splitKeys: ['g', 'm', 's'],
     changefeeds: [{ id: 'cf-1', atUs: 1_200 * US_PER_MS, startKey: '', endKey: '', spans: 1 }],
   },
   // One scan at a time, and each takes about a second: long enough for many writes to the Region that waits for its turn.
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanConcurrency: 1, scanBytesPerS: 2_500 } },
-  workload: [traffic({ endAtUs: 5 * US_PER_S })],
+  config: {
+    ...NO_SAFE_INTERVAL_CONFIG,
+    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanConcurrency: 1, scanBytesPerS: 2_500 },
+  },
+  workload: [mixedTraffic({ endAtUs: 5 * US_PER_S })],
   commands: [
     {
       at: 2_300 * US_PER_MS,

@@ -1,9 +1,9 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD, release } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of etcd#20418: a leader is paused, and an old reply to its heartbeat arrives late. */
-export const lateHeartbeat = drill({
+export const lateHeartbeat = scriptedStory({
   id: 'late-heartbeat',
   title: 'A late heartbeat reply must not renew a lease',
   shows:
@@ -11,7 +11,7 @@ export const lateHeartbeat = drill({
     'leader and write. When store 1 resumes, it asks again, and the old reply arrives. If it counted for the new request, store 1 would regain its lease ' +
     'and serve stale reads.',
   cluster: { clients: 2 },
-  config: withProductionKeepalive(WATCHABLE_CONFIG),
+  config: withProductionKeepalive(FAST_TIMERS_CONFIG),
   commands: [
     {
       at: at(1.5),
@@ -30,14 +30,14 @@ export const lateHeartbeat = drill({
     },
     { at: at(5.6), do: 'resume', process: 'store-1' },
     { at: at(6.2), do: 'get', key: 'aa-t000k0000', store: 1 },
-    release(7.5, 'cut-2'),
-    release(7.5, 'late-3'),
+    healFault(7.5, 'cut-2'),
+    healFault(7.5, 'late-3'),
   ],
   workload: [
     // The first client reads only on a command. The second starts writing once there is a new leader.
-    { ...DRILL_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(10), endAtUs: at(10.1) },
+    { ...SCRIPTED_STORY_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(10), endAtUs: at(10.1) },
     {
-      ...DRILL_LOAD,
+      ...SCRIPTED_STORY_LOAD,
       id: 'writer',
       threads: 1,
       keys: 1,

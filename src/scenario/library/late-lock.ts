@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
 /** The story of a prewrite that arrives after its transaction was rolled back for lack of that lock (TiKV, actions::check_txn_status). */
 export const lateLock = story({
@@ -14,8 +14,8 @@ export const lateLock = story({
   seed: 5,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
-  cluster: { splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 2 },
-  config: WATCHABLE_CONFIG,
+  cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
+  config: FAST_TIMERS_CONFIG,
   workload: [
     twoAccounts({ endAtUs: 6 * US_PER_S, lockTtlMs: 500 }),
     twoAccounts({

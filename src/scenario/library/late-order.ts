@@ -1,19 +1,19 @@
 import type { Beat, ScenarioCommand } from '../document/document.ts';
 import { at } from './drill.ts';
-import { slowWay } from './line-faults.ts';
+import { slowOneWay } from './line-faults.ts';
 
 /**
  * Commands that cause an election at a known time instead of a random one. Store 1 tells store 3 to campaign for Region 1 at once, and that
  * message takes 1.3 s. Store 1 aborts the transfer after 1 s (an election timeout), and keeps leading and writing until the message
  * arrives. The link is slowed in two steps, each too short for store 3 to miss its leader.
  */
-export const lateOrder: readonly ScenarioCommand[] = [
-  slowWay(1, 'late', 1, 3, 650_000),
+export const delayedTransferCommands: readonly ScenarioCommand[] = [
+  slowOneWay(1, 'late', 1, 3, 650_000),
   { at: at(1.05), do: 'transferLeader', region: 1, store: 3 },
-  slowWay(1.5, 'later', 1, 3, 650_000),
+  slowOneWay(1.5, 'later', 1, 3, 650_000),
 ];
 
-export const ORDER_BEAT: Beat = {
+export const TRANSFER_CAPTION: Beat = {
   id: 'order',
   on: { kind: 'raft.transfer-started', nth: 1 },
   caption: 'Store 1 tells store 3 to take over. The link between them is slow, so the message is delayed.',

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 export const lateStatus = story({
@@ -10,9 +10,9 @@ export const lateStatus = story({
     'advances the checkpoint. The late write is a transaction on the old owner key and status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. ' +
     'Without the guard, the checkpoint goes backwards.',
   seed: 12,
-  cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
-  config: BARE_CONFIG,
-  workload: [traffic({ endAtUs: 10 * US_PER_S, thinkUs: 80 * US_PER_MS })],
+  cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ endAtUs: 10 * US_PER_S, thinkUs: 80 * US_PER_MS })],
   commands: [
     {
       at: 3 * US_PER_S,

@@ -1,29 +1,29 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#8056: a leader's lease outlives its merged Region. */
-export const leaseInMerge = drill({
+export const leaseInMerge = scriptedStory({
   id: 'lease-in-merge',
   title: 'A lease that outlives its Region',
   shows:
     'Region 1 is merged into Region 2, but its leader is slow to apply the merge. One client keeps using lease reads on the old Region while another writes ' +
     'to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
   config: {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     // The lease is as long as in production, so that it lasts while the viewer watches.
-    raft: { ...WATCHABLE_CONFIG.raft, electionTicks: 100, leaderLeaseUs: at(9) },
+    raft: { ...FAST_TIMERS_CONFIG.raft, electionTicks: 100, leaderLeaseUs: at(9) },
   },
   cluster: { clients: 2 },
   commands: [
-    hold(2, 'slow-1', 1, 1),
+    stallLane(2, 'slow-1', 1, 1),
     { at: at(2.2), do: 'mergeRegion', region: 1, target: 2 },
     { at: at(3), do: 'put', key: 'aa-t000k0000', value: 'after the merge' },
-    release(5, 'slow-1'),
+    healFault(5, 'slow-1'),
   ],
   workload: [
     // The first client is idle until a command uses it, and so has no cached routes.
-    { ...DRILL_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(7), endAtUs: at(7.2) },
-    { ...DRILL_LOAD, id: 'readers', threads: 1, keys: 1, readPercent: 100, endAtUs: at(5.5) },
+    { ...SCRIPTED_STORY_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(7), endAtUs: at(7.2) },
+    { ...SCRIPTED_STORY_LOAD, id: 'readers', threads: 1, keys: 1, readPercent: 100, endAtUs: at(5.5) },
   ],
   untilUs: at(8),
   beats: [

@@ -2,12 +2,18 @@ import type { ScenarioCommand } from '../document/document.ts';
 import { at } from './drill.ts';
 
 /** Returns a command that delays all messages from store `from` to store `to`. */
-export function slowWay(when: number, id: string, from: number, to: number, addUs: number): ScenarioCommand {
+export function slowOneWay(
+  when: number,
+  id: string,
+  from: number,
+  to: number,
+  addUs: number,
+): ScenarioCommand {
   return { at: at(when), do: 'fault', id, fault: 'slow-link', with: { ...way(from, to), addUs } };
 }
 
 /** Returns a command that cuts the link from store `from` to store `to`, in that direction only. */
-export function cutWay(when: number, id: string, from: number, to: number): ScenarioCommand {
+export function cutOneWay(when: number, id: string, from: number, to: number): ScenarioCommand {
   return { at: at(when), do: 'fault', id, fault: 'cut-link', with: way(from, to) };
 }
 

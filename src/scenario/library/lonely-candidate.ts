@@ -1,7 +1,7 @@
-import { at, drill } from './drill.ts';
+import { at, scriptedStory } from './drill.ts';
 
 /** The story of why a peer holds a pre-vote before it campaigns (Raft thesis, 9.6). */
-export const lonelyCandidate = drill({
+export const lonelyCandidate = scriptedStory({
   id: 'lonely-candidate',
   title: 'Pre-vote: an isolated store rejoins quietly',
   shows:

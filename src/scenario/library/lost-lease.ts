@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 export const lostLease = story({
@@ -10,12 +10,12 @@ export const lostLease = story({
     'spans. Without R-SUICIDE it continues, and two captures write the same keys.',
   seed: 16,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
-  config: BARE_CONFIG,
-  workload: [traffic({ endAtUs: 9 * US_PER_S, thinkUs: 60 * US_PER_MS })],
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ endAtUs: 9 * US_PER_S, thinkUs: 60 * US_PER_MS })],
   commands: [
     {
       at: 3 * US_PER_S,

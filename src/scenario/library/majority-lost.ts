@@ -1,7 +1,7 @@
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of tikv#10483: two of three replicas are lost, and the third must carry on. */
-export const majorityLost = drill({
+export const majorityLost = scriptedStory({
   id: 'majority-lost',
   title: 'Two of three replicas are lost for good',
   shows:
@@ -12,7 +12,7 @@ export const majorityLost = drill({
     { at: at(2), do: 'loseDisk', store: 3 },
     { at: at(5), do: 'removeFailedStores', stores: '2,3' },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(7) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(7) }],
   untilUs: at(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Two Regions with three replicas each.' },

@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
@@ -18,7 +18,7 @@ export const manyChangefeeds = story({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: {
-    ...bankInto('blackhole://'),
+    ...bankClusterWithSink('blackhole://'),
     changefeeds: [
       changefeed(
         'cf-queue',
@@ -28,7 +28,7 @@ export const manyChangefeeds = story({
       changefeed('cf-sql', 'mysql://root@mysql-1:3306/?transaction-atomicity=table'),
     ],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFERS, endAtUs: 12 * US_PER_S }],
   commands: [
     { at: 4 * US_PER_S, do: 'kill', process: 'mysql-1' },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec } from '../document/document.ts';
 import { story } from './story.ts';
 
@@ -39,7 +39,7 @@ export const large = story({
     'Three hundred replicas in three zones. Then a store is killed. It led a third of its Regions, and their followers campaign on the other stores.',
   seed: 3,
   cluster: clusterOf(9, 100),
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     {
       kind: 'mixed',
@@ -86,7 +86,7 @@ export const huge = story({
     'or a lost store wakes them.',
   seed: 4,
   cluster: clusterOf(30, 1_000),
-  config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, hibernate: true } },
+  config: { ...FAST_TIMERS_CONFIG, raft: { ...FAST_TIMERS_CONFIG.raft, hibernate: true } },
   workload: [
     {
       kind: 'mixed',

@@ -1,6 +1,6 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ChangefeedSpec, ChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryParts } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
@@ -31,8 +31,8 @@ export const MATRIX_WORKLOAD: CounterSpec = {
 
 /** Settings with both clusters in one city, as on a test bed: less than 3 ms round trip. */
 export const MATRIX_CONFIG: SystemConfig = {
-  ...WATCHABLE_CONFIG,
-  net: { ...WATCHABLE_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
+  ...FAST_TIMERS_CONFIG,
+  net: { ...FAST_TIMERS_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
 };
 
 export const MATRIX_CHANGEFEED: ChangefeedSpec = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
@@ -59,13 +59,13 @@ export const THREE_STORES: Partial<ClusterSpec> = {
 };
 
 /** Split keys for eight initial Regions, so that merges and leader transfers are possible from the start. */
-export const EIGHT_REGIONS: readonly string[] = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
+export const EIGHT_REGION_SPLIT_KEYS: readonly string[] = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
 
 /** A repeat count that outlasts any workload. The engine stops the churn when the workloads have finished. */
 const CHURN_UNTIL_DONE = 10_000;
 
 /** Repeats an operation from shortly after the first writes until the workload has finished, whatever its size. */
-export function churning(kind: ChurnSpec['do'], everyUs: number, afterUs: number): ChurnSpec {
+export function churnUntilDone(kind: ChurnSpec['do'], everyUs: number, afterUs: number): ChurnSpec {
   return { do: kind, startAtUs: LOAD_STARTS_US + afterUs, everyUs, count: CHURN_UNTIL_DONE };
 }
 

@@ -1,26 +1,29 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#7027: a store crashes while a merged Region's snapshot replaces the Regions that it covers. */
-export const mergeCrashInSnapshot = drill({
+export const mergeCrashInSnapshot = scriptedStory({
   id: 'merge-crash-in-snapshot',
   title: 'A crash during the snapshot of a merged Region',
   shows:
     'Store 3 has not applied a merge when a snapshot of the merged Region arrives, and it crashes before the snapshot is on disk. The source replica must ' +
     'survive, so saving the snapshot and removing the source are one atomic write.',
-  config: { ...WATCHABLE_CONFIG, raft: { ...WATCHABLE_CONFIG.raft, logGcThreshold: 8, logGcCountLimit: 24 } },
+  config: {
+    ...FAST_TIMERS_CONFIG,
+    raft: { ...FAST_TIMERS_CONFIG.raft, logGcThreshold: 8, logGcCountLimit: 24 },
+  },
   commands: [
-    hold(1, 'slow-3', 3, 1),
+    stallLane(1, 'slow-3', 3, 1),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
     { at: at(1.8), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
     { at: at(4.9), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
-    release(5, 'away'),
+    healFault(5, 'away'),
     { at: at(6.4), do: 'kill', process: 'store-3' },
-    release(6.5, 'disk'),
-    release(6.5, 'slow-3'),
+    healFault(6.5, 'disk'),
+    healFault(6.5, 'slow-3'),
     { at: at(6.6), do: 'restart', process: 'store-3' },
   ],
-  workload: [{ ...DRILL_LOAD, threads: 8, endAtUs: at(8) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 8, endAtUs: at(8) }],
   untilUs: at(11),
   beats: [
     {

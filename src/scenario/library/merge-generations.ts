@@ -1,7 +1,7 @@
-import { at, drill, hold, release } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#6460: a merge is attempted twice, while one peer is still at the first attempt. */
-export const mergeGenerations = drill({
+export const mergeGenerations = scriptedStory({
   id: 'merge-generations',
   title: 'A slow replica and a retried merge',
   shows:
@@ -9,14 +9,14 @@ export const mergeGenerations = drill({
     'PrepareMerge for the second, or it loses the writes in between.',
   commands: [
     // The target Region's leader does not see the PrepareMerge, so the first merge attempt hangs.
-    hold(1, 'slow-1', 1, 2),
+    stallLane(1, 'slow-1', 1, 2),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
-    hold(1.5, 'slow-3', 3, 2),
+    stallLane(1.5, 'slow-3', 3, 2),
     { at: at(1.7), do: 'removeOperator', region: 2 },
     { at: at(1.8), do: 'splitRegion', region: 1, key: 'c' },
-    release(2.6, 'slow-1'),
+    healFault(2.6, 'slow-1'),
     { at: at(3.6), do: 'mergeRegion', region: 2, target: 1 },
-    release(5, 'slow-3'),
+    healFault(5, 'slow-3'),
   ],
   beats: [
     {

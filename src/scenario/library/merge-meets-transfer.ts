@@ -1,7 +1,7 @@
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of the operations that race with splits and merges in the real system. */
-export const mergeMeetsTransfer = drill({
+export const mergeMeetsTransfer = scriptedStory({
   id: 'merge-meets-transfer',
   title: 'Splits, a merge and a transfer collide',
   shows:
@@ -20,7 +20,7 @@ export const mergeMeetsTransfer = drill({
     { at: at(5.5), do: 'restart', process: 'store-3' },
     { at: at(7), do: 'splitRegion', region: 1, key: 'r' },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(8) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(8) }],
   untilUs: at(10),
   beats: [
     {

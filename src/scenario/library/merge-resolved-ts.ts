@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of a loss that was reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
@@ -14,11 +14,11 @@ export const mergeResolvedTs = story({
     'commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',
   seed: 5,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     splitKeys: ['m'],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: 'm', spans: 1 }],
   },
-  config: BARE_CONFIG,
+  config: NO_SAFE_INTERVAL_CONFIG,
   rules: { off: [], on: ['R-RTS-HONOUR-DISCARD'] },
   commands: [
     {

@@ -1,24 +1,24 @@
-import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#5868: a store restarts in the middle of a merge. */
-export const mergeRestart = drill({
+export const mergeRestart = scriptedStory({
   id: 'merge-restart',
   title: 'A restart in the middle of a merge',
   shows:
     'The power fails after the source Region has applied PrepareMerge, and two of its three stores restart. They must remember the merge and keep rejecting ' +
     'writes, because anything written after PrepareMerge would be lost.',
   commands: [
-    hold(1, 'slow-1', 1, 2),
+    stallLane(1, 'slow-1', 1, 2),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
     { at: at(1.6), do: 'kill', process: 'store-1' },
     { at: at(1.6), do: 'kill', process: 'store-2' },
     { at: at(1.6), do: 'kill', process: 'store-3' },
     { at: at(1.9), do: 'restart', process: 'store-2' },
     { at: at(1.9), do: 'restart', process: 'store-3' },
-    release(5.9, 'slow-1'),
+    healFault(5.9, 'slow-1'),
     { at: at(6), do: 'restart', process: 'store-1' },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(7) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(7) }],
   untilUs: at(9),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Region 2 is about to be merged into Region 1.' },

@@ -1,7 +1,7 @@
-import { at, drill, hold, release } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#6584: only a majority may roll a merge back. */
-export const mergeRollbackMinority = drill({
+export const mergeRollbackMinority = scriptedStory({
   id: 'merge-rollback-minority',
   title: 'A merge rollback needs a majority',
   shows:
@@ -9,16 +9,16 @@ export const mergeRollbackMinority = drill({
     'gone from there. One store’s view must not roll the merge back.',
   commands: [
     // Store 1 leads the target Region. It proposes the CommitMerge only once store 2 cannot hear it.
-    hold(1, 'slow-1', 1, 2),
+    stallLane(1, 'slow-1', 1, 2),
     // The target Region's replica on store 3 has the CommitMerge in its log, and does not apply it.
-    hold(1, 'slow-3', 3, 1),
+    stallLane(1, 'slow-3', 3, 1),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
     { at: at(1.4), do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
-    release(1.5, 'slow-1'),
+    healFault(1.5, 'slow-1'),
     { at: at(1.8), do: 'removePeer', region: 1, store: 2 },
     // The cut outlasts the keepalive, so the CommitMerge that waits for store 2 is lost.
-    release(3, 'cut'),
-    release(5, 'slow-3'),
+    healFault(3, 'cut'),
+    healFault(5, 'slow-3'),
   ],
   workload: [],
   untilUs: at(12),

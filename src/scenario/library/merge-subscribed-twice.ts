@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of why a capture locks a key range before it subscribes to it. */
@@ -10,9 +10,9 @@ export const mergeSubscribedTwice = story({
     'Region 1 is merged into Region 2, which ends both subscriptions. Each retry leads the capture to the merged Region. A range lock lets only one of them ' +
     'subscribe (R-RANGE-LOCK). Without it, a second, slower scan sends old values for keys whose newer values have already been sent.',
   seed: 4,
-  cluster: { ...CAPTURED, splitKeys: ['m'] },
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 8_000 } },
-  workload: [traffic({ endAtUs: 8 * US_PER_S, keys: 24, deletePercent: 0 })],
+  cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
+  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 8_000 } },
+  workload: [mixedTraffic({ endAtUs: 8 * US_PER_S, keys: 24, deletePercent: 0 })],
   commands: [{ at: 2_500 * US_PER_MS, do: 'mergeRegion', region: 1, target: 2 }],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'The capture subscribes to two Regions.' },

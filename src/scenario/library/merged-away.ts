@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#7356: a capture subscribes to a Region that is about to be merged away. */
@@ -10,9 +10,12 @@ export const mergedAway = story({
     'Between PrepareMerge and CommitMerge, a capture subscribes to the Region that is about to disappear. The store must tell it when that happens. ' +
     'Otherwise the capture waits for ever, and the checkpoint with it.',
   seed: 9,
-  cluster: { ...CAPTURED, splitKeys: ['m'] },
-  config: { ...BARE_CONFIG, store: { ...BARE_CONFIG.store, regionHeartbeatUs: 300 * US_PER_MS } },
-  workload: [traffic({ endAtUs: 12 * US_PER_S, keys: 24, thinkUs: 60 * US_PER_MS })],
+  cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
+  config: {
+    ...NO_SAFE_INTERVAL_CONFIG,
+    store: { ...NO_SAFE_INTERVAL_CONFIG.store, regionHeartbeatUs: 300 * US_PER_MS },
+  },
+  workload: [mixedTraffic({ endAtUs: 12 * US_PER_S, keys: 24, thinkUs: 60 * US_PER_MS })],
   commands: [
     {
       at: 2 * US_PER_S,

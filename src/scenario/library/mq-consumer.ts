@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqConsumer = story({
@@ -13,13 +13,13 @@ export const mqConsumer = story({
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
-  cluster: bankInto(
+  cluster: bankClusterWithSink(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value',
   ),
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [TRANSFERS],
   commands: [
-    A_WRITES,
+    MOVE_SPAN_TO_A,
     { at: 4 * US_PER_S, do: 'kill', process: 'capture-a' },
     { at: 7 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const mqOrderLost = story({
@@ -13,10 +13,10 @@ export const mqOrderLost = story({
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
-  cluster: bankInto(
+  cluster: bankClusterWithSink(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=ts',
   ),
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [TRANSFERS],
   beats: [
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { FOUR_ZONES, story } from './story.ts';
@@ -30,7 +30,7 @@ export const nemesisTikv = story({
     recovery: { stores: 1, replicas: 1, az: 'dr' },
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   // R-FENCE is on because only TiKV is under test here. A capture writing after its lease has ended is a known flaw, shown in
   // `zombie-writer`.
   rules: { off: [], on: ['R-FENCE'] },

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { BARE_CONFIG, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, mixedTraffic } from './captured.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
@@ -16,9 +16,9 @@ export const oldObservation = story({
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES },
   /** The zones are far enough apart that a quorum takes noticeable time, so the transactions end between the two observations. */
-  config: { ...BARE_CONFIG, net: { ...BARE_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
+  config: { ...NO_SAFE_INTERVAL_CONFIG, net: { ...NO_SAFE_INTERVAL_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
   workload: [
-    traffic({ threads: 2, startAtUs: 1 * US_PER_S, endAtUs: 12 * US_PER_S, thinkUs: 200 * US_PER_MS }),
+    mixedTraffic({ threads: 2, startAtUs: 1 * US_PER_S, endAtUs: 12 * US_PER_S, thinkUs: 200 * US_PER_MS }),
     {
       ...DEFAULT_BANK,
       kind: 'bank',

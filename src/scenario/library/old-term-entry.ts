@@ -1,8 +1,8 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, drill, release } from './drill.ts';
-import { lateOrder, ORDER_BEAT } from './late-order.ts';
-import { cutBetween, slowWay } from './line-faults.ts';
+import { at, scriptedStory, healFault } from './drill.ts';
+import { delayedTransferCommands, TRANSFER_CAPTION } from './late-order.ts';
+import { cutBetween, slowOneWay } from './line-faults.ts';
 
 /** Six puts sent directly to store 1, 10 ms apart, so that each is its own log entry. */
 const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((key, i) => ({
@@ -14,7 +14,7 @@ const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((k
 }));
 
 /** The story of committing entries from earlier terms (Raft paper, 5.4.2 and figure 8). */
-export const oldTermEntry = drill({
+export const oldTermEntry = scriptedStory({
   id: 'old-term-entry',
   title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
@@ -22,38 +22,38 @@ export const oldTermEntry = drill({
     'store 3 holds a newer entry at the same index, and can still win and overwrite them. So a leader commits only entries of its own term by counting ' +
     'replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only one is in flight at a time.',
   config: {
-    ...WATCHABLE_CONFIG,
-    raft: { ...WATCHABLE_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
+    ...FAST_TIMERS_CONFIG,
+    raft: { ...FAST_TIMERS_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
     // The keepalive is short so that a cut is noticed before it is healed. Otherwise the link would lose its next message, which may be a
     // vote request.
-    net: { ...WATCHABLE_CONFIG.net, keepaliveTimeoutUs: 500_000 },
+    net: { ...FAST_TIMERS_CONFIG.net, keepaliveTimeoutUs: 500_000 },
   },
   seed: 2,
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
-    ...lateOrder,
+    ...delayedTransferCommands,
     // This read confirms the quorum. Without that, store 1 takes no write after an aborted transfer.
     { at: at(2.73), do: 'get', key: 'a' },
     cutBetween(2.77, 'cut-12', 1, 2),
     ...WRITES,
-    slowWay(2.9, 'late-32', 3, 2, 300_000),
+    slowOneWay(2.9, 'late-32', 3, 2, 300_000),
     cutBetween(3.1, 'cut-13', 1, 3),
     cutBetween(3.45, 'cut-23', 2, 3),
-    release(3.5, 'cut-12'),
-    slowWay(3.5, 'late-12', 1, 2, 300_000),
+    healFault(3.5, 'cut-12'),
+    slowOneWay(3.5, 'late-12', 1, 2, 300_000),
     { at: at(6.4), do: 'kill', process: 'store-1' },
-    release(6.5, 'cut-23'),
-    release(6.5, 'late-32'),
-    release(11, 'cut-13'),
-    release(11, 'late-12'),
+    healFault(6.5, 'cut-23'),
+    healFault(6.5, 'late-32'),
+    healFault(11, 'cut-13'),
+    healFault(11, 'late-12'),
     { at: at(11), do: 'restart', process: 'store-1' },
   ],
   untilUs: at(12.5),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
-    ORDER_BEAT,
+    TRANSFER_CAPTION,
     {
       id: 'alone',
       on: { kind: 'fault.began', nth: 3 },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of migration#194: one batch writes the same key twice. */
@@ -9,9 +9,9 @@ export const oneBatchTwice = story({
   shows:
     'All pairs of a batch share one timestamp. If a batch names a key twice, the store keeps the later value. The capture receives both, so its sorter must ' +
     'keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the downstream cluster keeps the wrong value.',
-  cluster: CAPTURED,
-  config: BARE_CONFIG,
-  workload: [traffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],
+  cluster: CDC_CLUSTER,
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'batchPut', pairs: 'a=one,b=one,c=one' },
     { at: 3 * US_PER_S, do: 'batchPut', pairs: 'a=two,b=two,a=three' },

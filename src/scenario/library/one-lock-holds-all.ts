@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './captured.ts';
 import { story } from './story.ts';
 
 export const oneLockHoldsAll = story({
@@ -9,8 +9,8 @@ export const oneLockHoldsAll = story({
     'A write’s memory lock holds back the resolved ts of the whole store. Store 1 proposes a write to Region 4, stops applying that Region, and loses its ' +
     'leadership. The lock remains, so the resolved ts of the unrelated Region 1 stands still. Real TiKV behaves the same way.',
   seed: 12,
-  cluster: { ...CAPTURED, splitKeys: ['g', 'm', 's'] },
-  config: BARE_CONFIG,
+  cluster: { ...CDC_CLUSTER, splitKeys: ['g', 'm', 's'] },
+  config: NO_SAFE_INTERVAL_CONFIG,
   commands: [
     {
       at: 2 * US_PER_S,

@@ -1,12 +1,12 @@
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, drill, release, stallDisk } from './drill.ts';
+import { at, scriptedStory, healFault, stallDisk } from './drill.ts';
 
 function put(when: number, value: string): ScenarioCommand {
   return { at: at(when), do: 'put', key: 'a', value };
 }
 
 /** The story with one Region, one key and four writes, and no other load, so that a viewer can follow every log entry. */
-export const oneWrite = drill({
+export const oneWrite = scriptedStory({
   id: 'one-write',
   title: 'One write, three copies',
   shows:
@@ -19,18 +19,18 @@ export const oneWrite = drill({
     put(0.5, '1'),
     stallDisk(1, 3),
     put(1.1, '2'),
-    release(1.4, 'disk-3'),
+    healFault(1.4, 'disk-3'),
     stallDisk(2, 1),
     put(2.1, '3'),
-    release(2.4, 'disk-1'),
+    healFault(2.4, 'disk-1'),
     stallDisk(3, 2),
     stallDisk(3, 3),
     put(3.1, '4'),
     { at: at(3.4), do: 'kill', process: 'store-2' },
     { at: at(3.4), do: 'kill', process: 'store-3' },
     { at: at(3.4), do: 'kill', process: 'store-1' },
-    release(3.5, 'disk-2'),
-    release(3.5, 'disk-3'),
+    healFault(3.5, 'disk-2'),
+    healFault(3.5, 'disk-3'),
     { at: at(3.6), do: 'restart', process: 'store-2' },
     { at: at(3.6), do: 'restart', process: 'store-3' },
     { at: at(6), do: 'get', key: 'a' },

@@ -1,10 +1,10 @@
 import { samePlain } from '../../base/same.ts';
-import { clickIndexes, isNotIn } from '../document/commands.ts';
-import type { Original } from '../document/commands.ts';
+import { addedCommandIndexes, isNotIn } from '../document/commands.ts';
+import type { OriginalScenario } from '../document/commands.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { timersOf } from '../document/timers.ts';
 import { withTimers } from '../document/with-timers.ts';
-import { reworded } from '../link/former-words.ts';
+import { withCurrentWording } from '../link/former-words.ts';
 import { wasInScript } from './former-scripts.ts';
 import { libraryDoc } from './index.ts';
 
@@ -12,8 +12,8 @@ import { libraryDoc } from './index.ts';
  * Returns the run that a document's captions were written for: the library story if the captions are that story's, otherwise the document
  * without the commands at the indexes `clicks`. A file, or a link without a release, does not list its clicks, so they are inferred.
  */
-export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): Original {
-  const story = storyOf(reworded(scenario));
+export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): OriginalScenario {
+  const story = storyOf(withCurrentWording(scenario));
   const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
   const script = scenario.commands.filter((_, index) => !clicked.has(index));
   if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
@@ -24,7 +24,7 @@ export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): O
 
 function inferredClicks({ id, commands }: ScenarioDoc, story: ScenarioDoc): number[] {
   const former = commands.filter((command) => wasInScript(id, command));
-  return clickIndexes(commands, { ...story, script: [...story.commands, ...former] });
+  return addedCommandIndexes(commands, { ...story, script: [...story.commands, ...former] });
 }
 
 function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tiflow#6550: the owner changes while a span is being moved. */
@@ -11,12 +11,15 @@ export const ownerSwitch = story({
     'finds C stopping and B prepared. It must wait until C is done. If it promoted B at once, old writes from C would land on top of newer ones.',
   seed: 17,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     captures: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 3 }],
   },
-  config: { ...BARE_CONFIG, client: { ...BARE_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S } },
-  workload: [traffic({ endAtUs: 8 * US_PER_S })],
+  config: {
+    ...NO_SAFE_INTERVAL_CONFIG,
+    client: { ...NO_SAFE_INTERVAL_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S },
+  },
+  workload: [mixedTraffic({ endAtUs: 8 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'moveSpan', changefeed: 'cf-1', key: 'm', to: 'capture-c' },
     {

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES, withRule } from '../rules/index.ts';
-import { withAndWithout } from '../rules/with-and-without.ts';
+import { withAndWithoutRule } from '../rules/with-and-without.ts';
 import { libraryDoc } from './index.ts';
 import { BASICS } from './lessons/basics.ts';
 import { FOLLOWER_REPLICATION } from './lessons/follower-replication.ts';
@@ -10,24 +10,24 @@ import { QUESTIONS, type Question } from './lessons/questions.ts';
 import { RAWKV_CDC } from './lessons/rawkv-cdc.ts';
 import { beatOf, type PathStep } from './lessons/step.ts';
 import { TICDC } from './lessons/ticdc.ts';
-import { REPLAY } from './lessons/ticdc-replay.ts';
+import { TICDC_REPLAY_STEP } from './lessons/ticdc-replay.ts';
 import { UNDO } from './lessons/undo.ts';
-import { isResult, type PathId, type PathPlace } from './paths.ts';
+import { isResultStep, type PathId, type PathStepRef } from './paths.ts';
 
 export const PATHS: Readonly<Record<PathId, readonly PathStep[]>> = {
   basics: BASICS,
   'rawkv-cdc': RAWKV_CDC,
-  ticdc: [...TICDC, REPLAY],
+  ticdc: [...TICDC, TICDC_REPLAY_STEP],
   undo: UNDO,
   'partial-checkpoints': PARTIAL_CHECKPOINTS,
   'follower-replication': FOLLOWER_REPLICATION,
 };
 
-export function stepAt({ design, step }: PathPlace): PathStep | undefined {
+export function stepAt({ design, step }: PathStepRef): PathStep | undefined {
   return PATHS[design][step - 1];
 }
 
-export function questionAt(place: PathPlace): Question | undefined {
+export function questionAt(place: PathStepRef): Question | undefined {
   const ids = stepAt(place)?.stops.map(({ id }) => id) ?? [];
   return Object.values(QUESTIONS).find(({ path, before }) => path === place.design && ids.includes(before));
 }
@@ -36,12 +36,12 @@ export function questionAt(place: PathPlace): Question | undefined {
  * Returns the scenario of a path's step, with its stops as captions; null if there is no such step. The Result step keeps its story's own
  * captions.
  */
-export function stepRun(place: PathPlace): ScenarioDoc | null {
+export function stepRun(place: PathStepRef): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
   const beats = step.stops.filter(({ switches }) => switches === undefined).map(beatOf);
-  return isResult(place) ? run : { ...run, beats };
+  return isResultStep(place) ? run : { ...run, beats };
 }
 
 function runOf(step: PathStep): ScenarioDoc {
@@ -51,7 +51,7 @@ function runOf(step: PathStep): ScenarioDoc {
       RULES.find(({ id }) => id === step.rule),
       'the rule of a step',
     );
-    const both = withAndWithout(rule, must(libraryDoc(rule.story), 'the story of a rule'));
+    const both = withAndWithoutRule(rule, must(libraryDoc(rule.story), 'the story of a rule'));
     return must(both.ok ? both.value.broken : null, 'the run without a rule');
   }
   const story = must(libraryDoc(step.story), 'the story of a step');

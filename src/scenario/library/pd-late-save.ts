@@ -1,5 +1,5 @@
 import { ms, timestampStory } from './timestamps-setup.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
@@ -14,8 +14,8 @@ export const pdLateSave = timestampStory({
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   config: {
-    ...WATCHABLE_CONFIG,
-    pd: { ...WATCHABLE_CONFIG.pd, tsoWindowMs: 1_000 },
+    ...FAST_TIMERS_CONFIG,
+    pd: { ...FAST_TIMERS_CONFIG.pd, tsoWindowMs: 1_000 },
   },
   untilUs: ms(9_500),
   commands: [

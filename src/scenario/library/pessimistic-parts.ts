@@ -10,11 +10,11 @@ import type { BankWorkload } from '../workloads/bank.ts';
  */
 
 /** The client that runs the named transactions, so that captions can tell its records from the workload's. */
-export const SCRIPTED = 'client-2';
+export const SCRIPTED_CLIENT = 'client-2';
 
 export const seconds = (count: number): number => Math.round(count * US_PER_S);
 
-export function intoMysql(splitKeys: readonly string[]): Partial<ClusterSpec> {
+export function clusterWithMysqlSink(splitKeys: readonly string[]): Partial<ClusterSpec> {
   return {
     splitKeys,
     clients: 2,
@@ -41,13 +41,13 @@ export function idleBank(id: string, firstAccount: number, accounts: number): Ba
 /** Returns a cluster and workload in which accounts 0 to 3 are in Region 1, 4 to 7 in Region 2, and the rest in Region 3 with the load. */
 export function threeRegions(endS: number) {
   return {
-    cluster: intoMysql(['t1_r4', 't1_r8']),
+    cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
     workload: [load('load', 10, 6, endS), idleBank('bank', 0, 10)],
   };
 }
 
 export function begin(atS: number, txn: string): ScenarioCommand {
-  return { at: seconds(atS), do: 'txnBegin', txn, process: SCRIPTED };
+  return { at: seconds(atS), do: 'txnBegin', txn, process: SCRIPTED_CLIENT };
 }
 
 export function update(atS: number, txn: string, account: number): ScenarioCommand {

@@ -1,8 +1,16 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { begin, commit, SCRIPTED, seconds, threeRegions, transfer, update } from './pessimistic-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import {
+  begin,
+  commit,
+  SCRIPTED_CLIENT,
+  seconds,
+  threeRegions,
+  transfer,
+  update,
+} from './pessimistic-parts.ts';
 import { story } from './story.ts';
 
-const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: WATCHABLE_CONFIG };
+const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: FAST_TIMERS_CONFIG };
 
 export const txnFollow = story({
   id: 'txn-follow',
@@ -31,7 +39,7 @@ export const txnFollow = story({
     },
     {
       id: 'locked',
-      on: { kind: 'txn.read-for-update', nth: 1, process: SCRIPTED },
+      on: { kind: 'txn.read-for-update', nth: 1, process: SCRIPTED_CLIENT },
       caption:
         'Each UPDATE locks its row first. The lock is only in the leader’s memory, so it costs no round of Raft.',
     },
@@ -42,13 +50,13 @@ export const txnFollow = story({
     },
     {
       id: 'committed',
-      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
       caption:
         'Both prewrites are on a majority, so the transfer is committed. MySQL gets it once the tide has passed it everywhere.',
     },
     {
       id: 'repeated',
-      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
       caption:
         '“rent” has repeated its statement with a newer timestamp, so it added to the balance that “pay” left.',
     },
@@ -66,7 +74,7 @@ export const txnFollow = story({
     { id: 'tip', on: { at: seconds(4) }, caption: 'A third transfer, “tip”, locks accounts 0 and 1.' },
     {
       id: 'one-phase',
-      on: { kind: 'txn.committed', nth: 4, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 4, process: SCRIPTED_CLIENT },
       caption: '“tip” stays within one Region. One log entry commits it, and no lock ever holds the tide.',
     },
     {
@@ -103,7 +111,7 @@ export const txnDeadlock = story({
     },
     {
       id: 'locked',
-      on: { kind: 'txn.read-for-update', nth: 2, process: SCRIPTED },
+      on: { kind: 'txn.read-for-update', nth: 2, process: SCRIPTED_CLIENT },
       caption: 'Each has locked the account that pays.',
     },
     {
@@ -119,7 +127,7 @@ export const txnDeadlock = story({
     },
     {
       id: 'freed',
-      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED },
+      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED_CLIENT },
       caption: '“west” rolls back, and “east” gets account 5.',
     },
     {
@@ -202,7 +210,7 @@ export const txnLocksMove = story({
     { id: 'released', on: { at: seconds(6.6) }, caption: '“holder” commits, and releases its locks.' },
     {
       id: 'served',
-      on: { kind: 'txn.committed', nth: 5, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 5, process: SCRIPTED_CLIENT },
       caption: 'The three that waited have committed too.',
     },
     {
@@ -248,13 +256,13 @@ export const txnLockLost = story({
     },
     {
       id: 'overtaken',
-      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
       caption: 'The new leader knows of no lock, so “other” pays into account 6.',
     },
     { id: 'lucky', on: { at: seconds(5.3) }, caption: '“lucky” tries to commit.' },
     {
       id: 'amended',
-      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED },
+      on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
       caption: 'Nobody has written account 4 since “lucky” began, so it commits without its lock.',
     },
     {
@@ -264,7 +272,7 @@ export const txnLockLost = story({
     },
     {
       id: 'failed',
-      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED },
+      on: { kind: 'txn.aborted', nth: 1, process: SCRIPTED_CLIENT },
       caption: '“late” would overwrite that payment. Its prewrite fails with PessimisticLockNotFound.',
     },
     {

@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES } from './story.ts';
 
 /** Returns the cluster for stories of queues and files: one changefeed carries a bank to `sink`, and there is no downstream cluster. */
-export function bankInto(sink: string): Partial<ClusterSpec> {
+export function bankClusterWithSink(sink: string): Partial<ClusterSpec> {
   return {
     azs: FOUR_ZONES,
     splitKeys: ['t1_r5'],
@@ -15,7 +15,7 @@ export function bankInto(sink: string): Partial<ClusterSpec> {
 }
 
 /** Moves the span to capture A, so that A writes from then on, whichever capture a seed gave the span to. */
-export const A_WRITES: ScenarioCommand = {
+export const MOVE_SPAN_TO_A: ScenarioCommand = {
   at: 3 * US_PER_S,
   do: 'moveSpan',
   changefeed: 'cf-1',

@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churning, matrixCase, THREE_STORES } from './matrix.ts';
+import { churnUntilDone, matrixCase, THREE_STORES } from './matrix.ts';
 
 /** RawKV test case T3 with splits: Regions are split under load. */
 export const rawkvCase31Split = matrixCase({
@@ -8,7 +8,7 @@ export const rawkvCase31Split = matrixCase({
   shows:
     'Regions are split repeatedly while every key is put twice. Each split ends the subscriptions to the old Region, and no change may be lost between the halves.',
   cluster: THREE_STORES,
-  churn: [churning('split', 150 * US_PER_MS, 100 * US_PER_MS)],
+  churn: [churnUntilDone('split', 150 * US_PER_MS, 100 * US_PER_MS)],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'One Region on three stores is about to be split into many.' },
     {

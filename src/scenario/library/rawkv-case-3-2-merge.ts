@@ -1,5 +1,11 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churning, EIGHT_REGIONS, MATRIX_WORKLOAD, matrixCase, THREE_STORES } from './matrix.ts';
+import {
+  churnUntilDone,
+  EIGHT_REGION_SPLIT_KEYS,
+  MATRIX_WORKLOAD,
+  matrixCase,
+  THREE_STORES,
+} from './matrix.ts';
 
 /** RawKV test case T3 with merges: neighbours are merged under load, and splits keep providing new ones. */
 export const rawkvCase32Merge = matrixCase({
@@ -8,13 +14,13 @@ export const rawkvCase32Merge = matrixCase({
   shows:
     'Neighbouring Regions are merged while every key is put twice, and split again so that there is always something to merge. The surviving leader must ' +
     'not use stale timestamps.',
-  cluster: { ...THREE_STORES, splitKeys: EIGHT_REGIONS },
+  cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
   // With more keys, the workload lasts long enough for several merges even at the small default size.
   workload: [{ ...MATRIX_WORKLOAD, keys: 40 }],
   // A Region must live longer than its resolved ts lags, or every new subscription scans from the same old checkpoint.
   churn: [
-    churning('merge', 700 * US_PER_MS, 50 * US_PER_MS),
-    churning('split', 900 * US_PER_MS, 350 * US_PER_MS),
+    churnUntilDone('merge', 700 * US_PER_MS, 50 * US_PER_MS),
+    churnUntilDone('split', 900 * US_PER_MS, 350 * US_PER_MS),
   ],
   beats: [
     {

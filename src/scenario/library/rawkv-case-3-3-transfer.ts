@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { churning, EIGHT_REGIONS, matrixCase, THREE_STORES } from './matrix.ts';
+import { churnUntilDone, EIGHT_REGION_SPLIT_KEYS, matrixCase, THREE_STORES } from './matrix.ts';
 
 /** RawKV test case T3 with leader transfers: leadership keeps moving under load. */
 export const rawkvCase33Transfer = matrixCase({
@@ -7,8 +7,8 @@ export const rawkvCase33Transfer = matrixCase({
   title: 'RawKV case 3.3: leader transfers under load',
   shows:
     'Leadership moves from store to store while every key is put twice. A new leader must stamp every write later than all that its predecessor acknowledged.',
-  cluster: { ...THREE_STORES, splitKeys: EIGHT_REGIONS },
-  churn: [churning('transfer', 100 * US_PER_MS, 50 * US_PER_MS)],
+  cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
+  churn: [churnUntilDone('transfer', 100 * US_PER_MS, 50 * US_PER_MS)],
   beats: [
     {
       id: 'start',

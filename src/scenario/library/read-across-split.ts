@@ -1,7 +1,7 @@
-import { at, drill, hold, release } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './drill.ts';
 
 /** The story of tikv#1682: a read waits while a split shrinks its Region. */
-export const readAcrossSplit = drill({
+export const readAcrossSplit = scriptedStory({
   id: 'read-across-split',
   title: 'A read that waits while its Region is split',
   shows:
@@ -9,11 +9,11 @@ export const readAcrossSplit = drill({
     'left the Region, so the store must check the Region’s epoch again.',
   commands: [
     { at: at(0.8), do: 'put', key: 'b', value: 'written before' },
-    hold(2, 'slow-1', 1, 1),
+    stallLane(2, 'slow-1', 1, 1),
     { at: at(2.1), do: 'splitRegion', region: 1, key: 'f' },
     { at: at(5), do: 'removePeer', region: 3, store: 1 },
     { at: at(6.5), do: 'get', key: 'b' },
-    release(7, 'slow-1'),
+    healFault(7, 'slow-1'),
   ],
   workload: [],
   untilUs: at(9),

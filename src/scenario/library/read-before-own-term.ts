@@ -1,8 +1,8 @@
-import { at, drill, release, stallDisk } from './drill.ts';
-import { slowWay } from './line-faults.ts';
+import { at, scriptedStory, healFault, stallDisk } from './drill.ts';
+import { slowOneWay } from './line-faults.ts';
 
 /** The story of tikv#6340 and etcd#7332: a new leader does not yet know the latest commit index. */
-export const readBeforeOwnTerm = drill({
+export const readBeforeOwnTerm = scriptedStory({
   id: 'read-before-own-term',
   title: 'A new leader must commit before it serves reads',
   shows:
@@ -15,17 +15,17 @@ export const readBeforeOwnTerm = drill({
     // This read renews the lease, so the write need not wait for a quorum to confirm the leader first.
     { at: at(1.45), do: 'get', key: 'a' },
     // Store 2 gets messages later than store 3, so store 3's reply commits the write, and the order to take over follows directly.
-    slowWay(1.5, 'late-12', 1, 2, 350_000),
-    slowWay(1.5, 'late-13', 1, 3, 300_000),
+    slowOneWay(1.5, 'late-12', 1, 2, 350_000),
+    slowOneWay(1.5, 'late-13', 1, 3, 300_000),
     { at: at(1.55), do: 'transferLeader', region: 1, store: 3 },
     { at: at(1.6), do: 'put', key: 'a', value: 'second' },
-    slowWay(2, 'late-31', 3, 1, 100_000),
-    slowWay(2, 'late-32', 3, 2, 100_000),
+    slowOneWay(2, 'late-31', 3, 1, 100_000),
+    slowOneWay(2, 'late-32', 3, 2, 100_000),
     stallDisk(2.36, 1),
     stallDisk(2.36, 2),
     { at: at(2.8), do: 'get', key: 'a' },
-    release(3.5, 'disk-1'),
-    release(3.5, 'disk-2'),
+    healFault(3.5, 'disk-1'),
+    healFault(3.5, 'disk-2'),
   ],
   untilUs: at(5),
   beats: [

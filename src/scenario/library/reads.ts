@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
@@ -7,7 +7,7 @@ import { DEFAULT_READS } from '../workloads/reads.ts';
 import type { ReadsWorkload } from '../workloads/reads.ts';
 import { story } from './story.ts';
 import type { Story } from './story.ts';
-import { BETWEEN_TWO_ACCOUNTS, twoAccounts } from './txn-parts.ts';
+import { TWO_ACCOUNT_SPLIT_KEYS, twoAccounts } from './txn-parts.ts';
 
 /** The stories of readers in a distant zone (docs/protocols/reads.md). A bank workload makes its first transfer exactly at its start time. */
 
@@ -88,7 +88,7 @@ const threeWays = story({
     'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
   untilUs: 10 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     bank({ accounts: 9, noteBytes: NOTE_BYTES }),
     reader('leader', { replicaRead: 'leader', accounts: 3 }),
@@ -135,7 +135,10 @@ const followerWaits = story({
   stopWhenDrained: true,
   cluster: FAR,
   // The safe ts advances rarely here, because each round raises the max ts too, and would do by chance what the reads must do.
-  config: { ...WATCHABLE_CONFIG, reads: { ...WATCHABLE_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S } },
+  config: {
+    ...FAST_TIMERS_CONFIG,
+    reads: { ...FAST_TIMERS_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S },
+  },
   workload: [
     transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),
     transfers('unapplied', 1_100 * US_PER_MS, 1_500 * US_PER_MS),
@@ -216,7 +219,7 @@ const zoneCut = story({
     'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
   untilUs: 16 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [
     bank({ accounts: 9 }),
     reader('leader', { replicaRead: 'leader' }),
@@ -270,8 +273,8 @@ const lockHoldsSafeTs = story({
     'A client dies, and leaves one lock in Region 2. The safe ts of the whole Region stays below that lock, so stale reads of other accounts soon go to the leader: ' +
     'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
   untilUs: 10 * US_PER_S,
-  cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 2 },
-  config: WATCHABLE_CONFIG,
+  cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
+  config: FAST_TIMERS_CONFIG,
   workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS })],
   commands: inOrder(...diesHalfway(7 * US_PER_S), {
     at: 5 * US_PER_S,
@@ -320,8 +323,8 @@ const throughMerge = story({
     'A safe ts speaks for a range of keys, so it must change with the range. A merged Region takes the lower of the two (R-SAFE-TS-MERGE-MIN), and the new half of a split has none. ' +
     'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
   untilUs: 14 * US_PER_S,
-  cluster: { ...FAR, splitKeys: BETWEEN_TWO_ACCOUNTS, clients: 3 },
-  config: WATCHABLE_CONFIG,
+  cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
+  config: FAST_TIMERS_CONFIG,
   workload: [
     OPENED,
     ONE_TRANSFER,
@@ -395,10 +398,10 @@ const tooOld = story({
   untilUs: 9 * US_PER_S,
   cluster: FAR,
   config: {
-    ...WATCHABLE_CONFIG,
-    pd: { ...WATCHABLE_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
-    store: { ...WATCHABLE_CONFIG.store, gcPollUs: 250 * US_PER_MS },
-    reads: { ...WATCHABLE_CONFIG.reads, gcNoticeUs: 1 * US_PER_S },
+    ...FAST_TIMERS_CONFIG,
+    pd: { ...FAST_TIMERS_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
+    store: { ...FAST_TIMERS_CONFIG.store, gcPollUs: 250 * US_PER_MS },
+    reads: { ...FAST_TIMERS_CONFIG.reads, gcNoticeUs: 1 * US_PER_S },
   },
   workload: [bank({ accounts: 4 }), reader('far', { stalenessUs: 1_500 * US_PER_MS })],
   commands: [{ at: 6 * US_PER_S, do: 'setReads', reader: 'far', stalenessUs: 5 * US_PER_S }],

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The introductory story for readers who have never heard of a resolved ts. */
@@ -9,11 +9,11 @@ export const resolvedTs = story({
   shows:
     'Why a Region cannot claim to be complete up to now, what its resolved ts promises instead, and why one slow Region holds back the whole changefeed.',
   seed: 5,
-  cluster: { ...CAPTURED, splitKeys: ['h', 'q'] },
-  config: BARE_CONFIG,
+  cluster: { ...CDC_CLUSTER, splitKeys: ['h', 'q'] },
+  config: NO_SAFE_INTERVAL_CONFIG,
   workload: [
     // Many slow threads, so that while some wait for Region 2, the others keep writing.
-    traffic({ threads: 24, endAtUs: 11 * US_PER_S, thinkUs: 1_200 * US_PER_MS, deletePercent: 0 }),
+    mixedTraffic({ threads: 24, endAtUs: 11 * US_PER_S, thinkUs: 1_200 * US_PER_MS, deletePercent: 0 }),
   ],
   commands: [
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#12156: a resolved ts must not be sent before the incremental scan is complete. */
@@ -12,12 +12,12 @@ export const rtsBeforeInit = story({
     'sent.',
   seed: 3,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 1_500 } },
-  workload: [traffic({ endAtUs: 1_500 * US_PER_MS, thinkUs: 60 * US_PER_MS })],
+  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 1_500 } },
+  workload: [mixedTraffic({ endAtUs: 1_500 * US_PER_MS, thinkUs: 60 * US_PER_MS })],
   commands: [{ at: 2_900 * US_PER_MS, do: 'kill', process: 'capture-a' }],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Clients write, with no changefeed yet.' },

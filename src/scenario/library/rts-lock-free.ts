@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './captured.ts';
 import { story } from './story.ts';
 
 const STALLED_US = 2 * US_PER_S;
@@ -27,12 +27,12 @@ export const rtsLockFree = story({
     'Region’s log is the oldest. One write gets stuck on each store. The lock holds back every Region of store 1; on store 2 only the write’s own Region waits.',
   seed: 12,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     stores: [{ az: 'az-1' }, { az: 'az-2', rawResolvedTs: 'lock-free' }, { az: 'az-3' }],
     splitKeys: ['g', 'm', 's'],
     regions: [ledBy(1), ledBy(1), ledBy(2), ledBy(2)],
   },
-  config: BARE_CONFIG,
+  config: NO_SAFE_INTERVAL_CONFIG,
   commands: [
     ...stuckWrite(1, 2, 'h'),
     ...stuckWrite(2, 4, 'x'),

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#17248: a Region is split during an incremental scan. */
@@ -11,15 +11,15 @@ export const scanMeetsSplit = story({
     'stop too. If any event followed the error, the capture could mistake the old scan for a new one.',
   seed: 8,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 5_000 } },
+  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 5_000 } },
   // Nothing is written at the moment of the split, because a write that follows it in the log is refused, which would also end the
   // subscription.
   workload: [
-    traffic({ id: 'before', endAtUs: 3_400 * US_PER_MS }),
-    traffic({ id: 'after', startAtUs: 3_700 * US_PER_MS, endAtUs: 5 * US_PER_S }),
+    mixedTraffic({ id: 'before', endAtUs: 3_400 * US_PER_MS }),
+    mixedTraffic({ id: 'after', startAtUs: 3_700 * US_PER_MS, endAtUs: 5 * US_PER_S }),
   ],
   commands: [{ at: 3_600 * US_PER_MS, do: 'splitRegion', region: 1, key: 'm' }],
   beats: [

@@ -4,17 +4,17 @@ import type { ScenarioDoc } from '../document/document.ts';
 import { RULES } from '../rules/index.ts';
 import type { RuleSpec } from '../rules/index.ts';
 import { CATALOGUE, GROUP_NAMES } from './catalogue.ts';
-import type { Listing } from './catalogue.ts';
-import { designListing, DESIGNS } from './designs.ts';
+import type { StoryListing } from './catalogue.ts';
+import { designOfStory, DESIGNS } from './designs.ts';
 import { libraryDoc } from './index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
 import { bugsOf } from './known-bugs.ts';
-import { has, hasLike, hasWhole, searchable, wordsOf } from './words.ts';
+import { hasWordPrefix, hasSimilarWord, hasWholeWord, searchable, wordsOf } from './words.ts';
 import type { Searchable } from './words.ts';
 
 /** The search for stories that the gallery, the palette and `raftide list WORDS` share. */
 
-export interface Found extends Listing {
+export interface StoryMatch extends StoryListing {
   readonly story: ScenarioDoc;
   /** The keyword, bug report or rule that matched; null if the story's own text or its topic did. */
   readonly by: string | null;
@@ -27,7 +27,7 @@ export interface Translation {
   story(id: string, text: string): string;
   rule(rule: RuleSpec): string;
   /** Returns the translated names of the story's topic and design. */
-  headings(listing: Listing): readonly string[];
+  headings(listing: StoryListing): readonly string[];
   /** Returns the translations of a keyword. They count as much as the keyword. */
   keyword?(keyword: string): readonly string[];
 }
@@ -40,7 +40,7 @@ interface Text extends Searchable {
   readonly isName: boolean;
 }
 
-interface Entry extends Listing {
+interface Entry extends StoryListing {
   readonly story: ScenarioDoc;
   /** The story's searchable texts, grouped from the most to the least important kind. */
   readonly tiers: readonly (readonly Text[])[];
@@ -64,7 +64,7 @@ const ONE_TERM = /^(?:\S+#\d+|r-\S+)$/i;
  * Indexes the library once, and returns a search function. That returns the stories that have all words of a query, best first, or else
  * those that have some. For an empty query it returns the whole catalogue.
  */
-export function storySearch(translation: Translation = ENGLISH): (query: string) => readonly Found[] {
+export function storySearch(translation: Translation = ENGLISH): (query: string) => readonly StoryMatch[] {
   const entries = CATALOGUE.flatMap((listing): Entry[] => {
     const story = libraryDoc(listing.id);
     return story === null ? [] : [{ ...listing, story, tiers: tiersOf(listing, story, translation) }];
@@ -86,7 +86,7 @@ export function actionNamedBy(query: string): ActionSpec | undefined {
   return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));
 }
 
-function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {
+function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {
   const { id, group } = listing;
   const text = (words: string, by: string | null = null): Text => ({
     ...searchable(words),
@@ -98,7 +98,7 @@ function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation)
     [...new Set([words, translation.story(id, words)])].map((each) => text(each));
   const withNames = (keywords: readonly string[]) =>
     keywords.flatMap((keyword) => [keyword, ...(translation.keyword?.(keyword) ?? [])]);
-  const design = designListing(id);
+  const design = designOfStory(id);
   const source = design === undefined ? [] : [DESIGNS[design].source.name];
   const rules = RULES.filter((rule) => rule.story === id);
   const opensDesign = design !== undefined && DESIGNS[design].stories[0] === id;
@@ -138,9 +138,9 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
   const named = tiers.flat().find(({ isName, letters }) => isName && letters === phrase);
   if (named !== undefined) return { entry, rank: -1, by: named.by };
   const fits = [
-    (text: Text) => hasWhole(text, phrase),
-    (text: Text) => has(text, phrase),
-    (text: Text) => words.every((word) => has(text, word)),
+    (text: Text) => hasWholeWord(text, phrase),
+    (text: Text) => hasWordPrefix(text, phrase),
+    (text: Text) => words.every((word) => hasWordPrefix(text, word)),
   ];
   for (const [tier, texts] of tiers.entries())
     for (const [step, fit] of fits.entries()) {
@@ -172,5 +172,5 @@ function partialMatches(entries: readonly Entry[], words: readonly string[]): re
 
 /** Returns the index of the most important tier of texts that has the word or a similar one; -1 if none has. */
 function tierWith({ tiers }: Entry, word: string): number {
-  return tiers.findIndex((texts) => texts.some((text) => hasLike(text, word)));
+  return tiers.findIndex((texts) => texts.some((text) => hasSimilarWord(text, word)));
 }

@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story, withProductionKeepalive } from './story.ts';
 
 /** The story of tikv#15567: one silent store must not delay the resolved ts. */
@@ -10,12 +10,12 @@ export const silentStore = story({
     'Store 3 freezes and does not answer CheckLeader. Two of three stores are a quorum, so each round ends as soon as they have answered. Older TiKV ' +
     'versions waited for every store, and one dead store delayed every resolved ts by the 5-second timeout.',
   seed: 6,
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   config: withProductionKeepalive({
-    ...BARE_CONFIG,
-    cdc: { ...BARE_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S },
   }),
-  workload: [traffic({ endAtUs: 12 * US_PER_S })],
+  workload: [mixedTraffic({ endAtUs: 12 * US_PER_S })],
   commands: [{ at: 2 * US_PER_S, do: 'pause', process: 'store-3' }],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Three stores hold the Region; store 1 leads.' },

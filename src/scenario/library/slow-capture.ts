@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#10135: the memory quota of event feeds. */
@@ -11,14 +11,14 @@ export const slowCapture = story({
     'ends the subscription with Congested and drops the events. The capture resubscribes and scans what it missed. Nothing is lost, and memory stays ' +
     'bounded.',
   seed: 10,
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   config: {
-    ...BARE_CONFIG,
-    cdc: { ...BARE_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
-    net: { ...BARE_CONFIG.net, keepaliveTimeoutUs: 5 * US_PER_S },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
+    net: { ...NO_SAFE_INTERVAL_CONFIG.net, keepaliveTimeoutUs: 5 * US_PER_S },
   },
   // In the two seconds of the pause, the threads write three times the quota.
-  workload: [traffic({ threads: 6, endAtUs: 6 * US_PER_S })],
+  workload: [mixedTraffic({ threads: 6, endAtUs: 6 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'pause', process: 'capture-a' },
     { at: 4 * US_PER_S, do: 'resume', process: 'capture-a' },

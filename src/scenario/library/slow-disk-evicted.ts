@@ -1,23 +1,23 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of tikv#17939: a store's disk hangs, and PD evicts its leaders. */
-export const slowDiskEvicted = drill({
+export const slowDiskEvicted = scriptedStory({
   id: 'slow-disk-evicted',
   title: 'PD evicts leaders from a slow store',
   shows:
     'The disk of store 1 hangs, so its leaders cannot apply any write. The store raises its own slow score. At 100, PD moves its leaders to other stores, ' +
     'and moves none back until the store has been healthy for a long time.',
   config: {
-    ...WATCHABLE_CONFIG,
-    pd: { ...WATCHABLE_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
+    ...FAST_TIMERS_CONFIG,
+    pd: { ...FAST_TIMERS_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
   },
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
     { at: at(1.5), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-1', io: 'all' } },
     { at: at(6), do: 'heal', id: 'disk' },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(7) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(7) }],
   untilUs: at(8),
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Four Regions on three stores; store 1 leads two of them.' },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tiflow#4055: where rows queue up when a target is slow, and why none of them may wait for a resolved ts. */
@@ -11,7 +11,7 @@ export const slowSinkBackpressure = story({
     'subscriptions with Congested, and the captures scan again later. That quota is shared, so the second changefeed falls behind too.',
   seed: 10,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     changefeeds: [
       {
         ...{ id: 'cf-queue', atUs: 0, startKey: '', endKey: '', spans: 1 },
@@ -21,11 +21,11 @@ export const slowSinkBackpressure = story({
     ],
   },
   config: {
-    ...BARE_CONFIG,
-    cdc: { ...BARE_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
-    ticdc: { ...BARE_CONFIG.ticdc, memoryQuotaBytes: 2_000 },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
+    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, memoryQuotaBytes: 2_000 },
   },
-  workload: [traffic({ threads: 6, endAtUs: 8 * US_PER_S })],
+  workload: [mixedTraffic({ threads: 6, endAtUs: 8 * US_PER_S })],
   commands: [
     {
       ...{ at: 2 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },

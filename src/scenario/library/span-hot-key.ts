@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** Split keys for thirteen Regions of raw keys, followed by those of the accounts, which get nearly all writes. */
@@ -14,7 +14,7 @@ export const spanHotKey = story({
     'most of the work. Split by written keys, all three share it. If a single Region is too hot, an operator can name a split key.',
   seed: 4,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     splitKeys: SPLIT_KEYS,
     captures: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
     recovery: null,
@@ -25,9 +25,12 @@ export const spanHotKey = story({
       },
     ],
   },
-  config: { ...BARE_CONFIG, store: { ...BARE_CONFIG.store, regionHeartbeatUs: 500 * US_PER_MS } },
+  config: {
+    ...NO_SAFE_INTERVAL_CONFIG,
+    store: { ...NO_SAFE_INTERVAL_CONFIG.store, regionHeartbeatUs: 500 * US_PER_MS },
+  },
   workload: [
-    traffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),
+    mixedTraffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),
     {
       ...DEFAULT_BANK,
       ...{ kind: 'bank', id: 'bank', threads: 3, accounts: 120, sumPercent: 0 },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './captured.ts';
 import { story } from './story.ts';
 
 export const splitBehindLeader = story({
@@ -9,8 +9,8 @@ export const splitBehindLeader = story({
     'Region 1 is split while its leader cannot apply. The followers apply the split and elect a leader for the new Region, which could take writes while the old' +
     ' leader still claims the whole range. CheckLeader compares epochs, so no follower confirms the old leader until it has applied the split.',
   seed: 0,
-  cluster: CAPTURED,
-  config: BARE_CONFIG,
+  cluster: CDC_CLUSTER,
+  config: NO_SAFE_INTERVAL_CONFIG,
   commands: [
     { at: 1_500 * US_PER_MS, do: 'put', key: 't', value: 'before' },
     {

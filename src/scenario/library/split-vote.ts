@@ -1,10 +1,10 @@
-import { at, drill, release } from './drill.ts';
-import { slowWay } from './line-faults.ts';
+import { at, scriptedStory, healFault } from './drill.ts';
+import { slowOneWay } from './line-faults.ts';
 
 const DELAY_US = 200_000;
 
 /** The story of why election timeouts are random (Raft paper, section 5.2). The seed makes the first two timeouts nearly equal. */
-export const splitVote = drill({
+export const splitVote = scriptedStory({
   id: 'split-vote',
   title: 'A split vote',
   shows:
@@ -15,12 +15,12 @@ export const splitVote = drill({
   workload: [],
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: '1' },
-    slowWay(0.8, 'slow-23', 2, 3, DELAY_US),
-    slowWay(0.8, 'slow-32', 3, 2, DELAY_US),
+    slowOneWay(0.8, 'slow-23', 2, 3, DELAY_US),
+    slowOneWay(0.8, 'slow-32', 3, 2, DELAY_US),
     { at: at(1), do: 'kill', process: 'store-1' },
     { at: at(1.2), do: 'put', key: 'a', value: '2' },
-    release(5, 'slow-23'),
-    release(5, 'slow-32'),
+    healFault(5, 'slow-23'),
+    healFault(5, 'slow-32'),
   ],
   beats: [
     {

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const sqlSink = story({
@@ -13,11 +13,11 @@ export const sqlSink = story({
   seed: 5,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
-  cluster: bankInto('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
-  config: WATCHABLE_CONFIG,
+  cluster: bankClusterWithSink('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
+  config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFERS, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
-    A_WRITES,
+    MOVE_SPAN_TO_A,
     {
       ...{ at: 4 * US_PER_S, do: 'fault', id: 'slow', fault: 'slow-disk' },
       with: { process: 'mysql-1', addUs: 250 * US_PER_MS },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#7390: a stale leader must not publish a resolved ts. */
@@ -11,13 +11,13 @@ export const staleLeader = story({
     '1 gets fresh timestamps, but must confirm its leadership with a quorum before it publishes one as resolved. Check-quorum is off, so it never steps ' +
     'down by itself.',
   seed: 2,
-  cluster: CAPTURED,
+  cluster: CDC_CLUSTER,
   config: {
-    ...BARE_CONFIG,
-    raft: { ...BARE_CONFIG.raft, checkQuorum: false },
-    causalTs: { ...BARE_CONFIG.causalTs, allocAheadUs: 100 * US_PER_MS },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    raft: { ...NO_SAFE_INTERVAL_CONFIG.raft, checkQuorum: false },
+    causalTs: { ...NO_SAFE_INTERVAL_CONFIG.causalTs, allocAheadUs: 100 * US_PER_MS },
   },
-  workload: [traffic({ endAtUs: 8 * US_PER_S })],
+  workload: [mixedTraffic({ endAtUs: 8 * US_PER_S })],
   commands: [
     {
       at: 2 * US_PER_S,

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { MOVE_SPAN_TO_A, bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 /** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
@@ -16,11 +16,11 @@ export const storageSink = story({
   seed: 9,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
-  cluster: bankInto('s3://backup/prod?protocol=csv&flush-interval=2s'),
-  config: WATCHABLE_CONFIG,
+  cluster: bankClusterWithSink('s3://backup/prod?protocol=csv&flush-interval=2s'),
+  config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFERS, endAtUs: 10 * US_PER_S }],
   commands: [
-    A_WRITES,
+    MOVE_SPAN_TO_A,
     { at: KILLED_US, do: 'kill', process: 'capture-a' },
     { at: 9 * US_PER_S, do: 'restart', process: 'capture-a' },
   ],

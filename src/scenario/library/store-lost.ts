@@ -1,28 +1,28 @@
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of a store that never comes back, so PD rebuilds its replicas elsewhere. */
-export const storeLost = drill({
+export const storeLost = scriptedStory({
   id: 'store-lost',
   title: 'A store is lost and PD repairs the cluster',
   shows:
     'Store 3 dies for good. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD rebuilds each lost ' +
     'replica on another store, first as a learner and then through joint consensus.',
   config: {
-    ...WATCHABLE_CONFIG,
+    ...FAST_TIMERS_CONFIG,
     pd: {
-      ...WATCHABLE_CONFIG.pd,
+      ...FAST_TIMERS_CONFIG.pd,
       schedulers: ['rule-checker', 'joint-state-checker'],
       maxStoreDownUs: at(4),
     },
-    store: { ...WATCHABLE_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
+    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: at(1), storeHeartbeatUs: at(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
     splitKeys: ['g', 'm', 't'],
   },
   commands: [{ at: at(1.5), do: 'kill', process: 'store-3' }],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(9) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(9) }],
   untilUs: at(11),
   beats: [
     {

@@ -1,7 +1,7 @@
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of replacing a machine: the operator scales out, then in. */
-export const storeReplaced = drill({
+export const storeReplaced = scriptedStory({
   id: 'store-replaced',
   title: 'A store is replaced while clients write',
   shows:
@@ -12,7 +12,7 @@ export const storeReplaced = drill({
     { at: at(1.5), do: 'addStore', az: 'az-2' },
     { at: at(2.5), do: 'deleteStore', store: 2 },
   ],
-  workload: [{ ...DRILL_LOAD, endAtUs: at(5) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: at(5) }],
   untilUs: at(6),
   beats: [
     {

@@ -1,7 +1,7 @@
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { DEFAULT_CHANGEFEED, WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { DEFAULT_CHANGEFEED, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { TRANSFERS } from './queue-parts.ts';
 import { scenarioOf } from './story.ts';
 import type { Story, StoryParts } from './story.ts';
@@ -51,7 +51,7 @@ export function streamingStory<Id extends string>(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=2&partition=index-value';
   return scenarioOf({
     rate: 0.5,
-    config: WATCHABLE_CONFIG,
+    config: FAST_TIMERS_CONFIG,
     workload: [SLOW_TRANSFERS],
     cluster: {
       stores: [{ az: 'az-1' }],

@@ -1,4 +1,4 @@
-import { DEFAULT_VIEW, metaOf, nodeOf, SCOPES } from '../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, metaOf, nodeOf, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CLUSTER } from '../document/defaults.ts';
@@ -484,7 +484,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     },
   ),
   streamingStory(
-    SCOPES.map((scope) =>
+    COMMIT_SCOPES.map((scope) =>
       stream([accounts, levels, alike, ledger, auditTotal], {
         id: scope,
         scope,

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { BARE_CONFIG, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, mixedTraffic } from './captured.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
@@ -15,9 +15,9 @@ export const stuckLock = story({
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['m'], clients: 2 },
-  config: BARE_CONFIG,
+  config: NO_SAFE_INTERVAL_CONFIG,
   workload: [
-    traffic({ threads: 3, startAtUs: 1 * US_PER_S, endAtUs: 10 * US_PER_S, thinkUs: 60 * US_PER_MS }),
+    mixedTraffic({ threads: 3, startAtUs: 1 * US_PER_S, endAtUs: 10 * US_PER_S, thinkUs: 60 * US_PER_MS }),
     {
       ...DEFAULT_BANK,
       kind: 'bank',

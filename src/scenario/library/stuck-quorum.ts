@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#19768, which is still open: writes commit, but the resolved ts is stuck. */
@@ -11,9 +11,9 @@ export const stuckQuorum = story({
     'CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the leader, so the resolved ts is stuck. Only the lag ' +
     'shows it. Transferring the leadership to store 3 fixes it.',
   seed: 11,
-  cluster: { ...CAPTURED, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
-  config: BARE_CONFIG,
-  workload: [traffic({ endAtUs: 11 * US_PER_S, thinkUs: 80 * US_PER_MS })],
+  cluster: { ...CDC_CLUSTER, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
+  config: NO_SAFE_INTERVAL_CONFIG,
+  workload: [mixedTraffic({ endAtUs: 11 * US_PER_S, thinkUs: 80 * US_PER_MS })],
   commands: [
     {
       at: 2 * US_PER_S,

@@ -1,6 +1,6 @@
 import type { ActionKind } from '../../model/command.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
-import { rowOf, type SubjectId } from './catalogue.ts';
+import { storyRowOf, type SubjectId } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
 /** Returns a scenario's subject, which chooses its picture: the one that the catalogue declares, or else a guess from its contents. */
@@ -9,7 +9,7 @@ export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
 }
 
 export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId | undefined {
-  return rowOf(basedOn)?.subject;
+  return storyRowOf(basedOn)?.subject;
 }
 
 /** Keeps an edited story's subject, unless the edit removes what the subject's picture draws, or gives a plain cluster a picture. */

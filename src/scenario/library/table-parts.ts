@@ -1,15 +1,15 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 
 /**
  * Returns a cluster with the accounts, the journal and the DDL job table each in its own Region, and a changefeed of all tables into
  * `sink`.
  */
-export function tablesInto(sink: string, journalRows = 0): Partial<ClusterSpec> {
+export function tablesClusterWithSink(sink: string, journalRows = 0): Partial<ClusterSpec> {
   return {
-    ...bankInto(sink),
+    ...bankClusterWithSink(sink),
     splitKeys: ['t3_r0', 't998_r0'],
     tables: [{ name: 'journal', ...(journalRows === 0 ? {} : { rows: journalRows }) }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, sink }],
@@ -29,7 +29,7 @@ export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadS
  * Commands that make capture-a an owner that writes no rows, so that faults on its links affect only schema changes. capture-b registers
  * first, and so also gets each new table.
  */
-export const OWNER_APART: readonly ScenarioCommand[] = [
+export const OWNER_WITHOUT_SPANS: readonly ScenarioCommand[] = [
   { at: 0, do: 'kill', process: 'capture-a' },
   { at: 100 * US_PER_MS, do: 'restart', process: 'capture-a' },
   { at: 200 * US_PER_MS, do: 'resignOwner' },

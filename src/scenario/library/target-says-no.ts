@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
-import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
+import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const at = (seconds: number) => ({ at: seconds * US_PER_S });
 const refusing = (id: string, given: Readonly<Record<string, string | number>>) =>
@@ -15,8 +15,11 @@ export const targetSaysNo = story({
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
-  cluster: tablesInto('mysql://root@mysql-1:3306/'),
-  config: { ...WATCHABLE_CONFIG, ticdc: { ...WATCHABLE_CONFIG.ticdc, changefeedErrorStuckUs: 8 * US_PER_S } },
+  cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
+  config: {
+    ...FAST_TIMERS_CONFIG,
+    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, changefeedErrorStuckUs: 8 * US_PER_S },
+  },
   workload: bankAndJournal(20, 250),
   commands: [
     { ...at(2), ...refusing('deadlocks', { error: 'deadlock', percent: 20 }) },

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { bankInto, TRANSFERS } from './queue-parts.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { bankClusterWithSink, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
 export const threeStreams = story({
@@ -16,11 +16,11 @@ export const threeStreams = story({
   stopOnViolation: false,
   rate: 0.2,
   cluster: {
-    ...bankInto('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
+    ...bankClusterWithSink('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
     splitKeys: ['t1_r3', 't1_r7'],
     captures: [{ az: 'az-1' }],
   },
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   workload: [{ ...TRANSFERS, threads: 1, endAtUs: 8 * US_PER_S, thinkUs: 150 * US_PER_MS, sumPercent: 0 }],
   commands: [
     {

@@ -1,6 +1,6 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { Beat, ScenarioCommand } from '../document/document.ts';
 import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
@@ -15,9 +15,9 @@ export const ms = (count: number): number => count * US_PER_MS;
 
 /** The settings of the timestamp stories. Stores cache timestamps for one second ahead, so one store can be a second behind another. */
 export const CONFIG: SystemConfig = {
-  ...WATCHABLE_CONFIG,
-  causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
-  ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
+  ...FAST_TIMERS_CONFIG,
+  causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
+  ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
 };
 
 /** The settings of the timestamp stories with hybrid logical clocks, the first design. */
@@ -37,12 +37,12 @@ export function cutFromPd(store: number, at = ms(500)): ScenarioCommand {
   };
 }
 
-export function healLine(store: number, at: number): ScenarioCommand {
+export function healLinkToPd(store: number, at: number): ScenarioCommand {
   return { at, do: 'heal', id: `line-${store}` };
 }
 
 /** Returns a command that delays PD's messages to a store. In generation `hlc`, that makes the store's clock lag too. */
-export function lagging(store: number, at = ms(500)): ScenarioCommand {
+export function slowLinkFromPd(store: number, at = ms(500)): ScenarioCommand {
   const params = { from: 'pd-1', to: `store-${store}`, ways: 'one', addUs: ms(1_500) };
   return { at, do: 'fault', id: `late-${store}`, fault: 'slow-link', with: params };
 }
@@ -90,7 +90,7 @@ export function olderCacheStory(
     commands: [
       cutFromPd(2),
       { at: ms(3_000), do: 'put', key: 'a', value: 'v1' },
-      healLine(2, ms(3_050)),
+      healLinkToPd(2, ms(3_050)),
       ...then,
     ],
     beats: [...OLDER_CACHE_BEATS, ...beats],

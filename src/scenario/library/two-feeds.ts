@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story } from './story.ts';
 
 /** The story of tikv#12262: two changefeeds subscribe to one Region, and one of them stops. */
@@ -11,14 +11,14 @@ export const twoChangefeeds = story({
     'for the first. Older TiKV versions stopped for both: the first changefeed lost every later change while its resolved ts kept advancing.',
   seed: 15,
   cluster: {
-    ...CAPTURED,
+    ...CDC_CLUSTER,
     changefeeds: [
       { id: 'cf-1', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1 },
       { id: 'cf-2', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1 },
     ],
   },
-  config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 6_000 } },
-  workload: [traffic({ endAtUs: 6 * US_PER_S })],
+  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 6_000 } },
+  workload: [mixedTraffic({ endAtUs: 6 * US_PER_S })],
   commands: [{ at: 3_400 * US_PER_MS, do: 'pauseChangefeed', changefeed: 'cf-2' }],
   beats: [
     { id: 'start', on: { at: 0 }, caption: 'Clients write to one Region, with no changefeed yet.' },

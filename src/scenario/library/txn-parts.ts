@@ -10,7 +10,7 @@ export const RECOVERY_SITE: Pick<ClusterSpec, 'captures' | 'recovery' | 'changef
 };
 
 /** The split key between account 0, which is in Region 1, and account 1, which is in Region 2. */
-export const BETWEEN_TWO_ACCOUNTS = ['t1_r1'];
+export const TWO_ACCOUNT_SPLIT_KEYS = ['t1_r1'];
 
 type Bank = Extract<ScenarioDoc['workload'][number], { kind: 'bank' }>;
 

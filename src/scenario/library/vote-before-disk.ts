@@ -1,7 +1,7 @@
-import { at, drill } from './drill.ts';
+import { at, scriptedStory } from './drill.ts';
 
 /** The story of why term and vote are persistent state (Raft paper, figure 2). */
-export const voteBeforeDisk = drill({
+export const voteBeforeDisk = scriptedStory({
   id: 'vote-before-disk',
   title: 'A vote must be persisted before it is sent',
   shows:

@@ -45,7 +45,7 @@ export function wordsOf(query: string): readonly string[] {
   return query.toLowerCase().match(/\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
 }
 
-export function hasWhole(text: Searchable, word: string): boolean {
+export function hasWholeWord(text: Searchable, word: string): boolean {
   return startsOf(text, word).some((start) => text.edges.has(start + word.length));
 }
 
@@ -53,22 +53,22 @@ export function hasWhole(text: Searchable, word: string): boolean {
  * True if the text has a word that begins with `word`; matching inside words would let "DR" find every "address". A plural also finds its
  * singular.
  */
-export function has(text: Searchable, word: string): boolean {
+export function hasWordPrefix(text: Searchable, word: string): boolean {
   const isPlural = word.length > 3 && word.endsWith('s');
   return (
-    hasWhole(text, word) ||
-    (isPlural && hasWhole(text, word.slice(0, -1))) ||
+    hasWholeWord(text, word) ||
+    (isPlural && hasWholeWord(text, word.slice(0, -1))) ||
     startsOf(text, word).some((start) => word.length >= RUNS_ON_FROM || isInOneWord(text, start, word.length))
   );
 }
 
 /** True if the text has the word, another form of it, or a synonym. */
-export function hasLike(text: Searchable, word: string): boolean {
+export function hasSimilarWord(text: Searchable, word: string): boolean {
   const stem = word.replace(ENDING, '');
   return (
-    has(text, word) ||
-    (stem.length >= SHORTEST_STEM && has(text, stem)) ||
-    (SYNONYMS.find((same) => same.includes(word))?.some((each) => hasWhole(text, each)) ?? false)
+    hasWordPrefix(text, word) ||
+    (stem.length >= SHORTEST_STEM && hasWordPrefix(text, stem)) ||
+    (SYNONYMS.find((same) => same.includes(word))?.some((each) => hasWholeWord(text, each)) ?? false)
   );
 }
 

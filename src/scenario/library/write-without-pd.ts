@@ -1,22 +1,22 @@
 import { US_PER_S } from '../../model/time.ts';
-import { WATCHABLE_CONFIG } from '../document/defaults.ts';
-import { at, drill, DRILL_LOAD } from './drill.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
 
 /** The story of tikv#12970: writes must survive a short PD outage. */
-export const writeWithoutPd = drill({
+export const writeWithoutPd = scriptedStory({
   id: 'write-without-pd',
   title: 'Writes survive a short PD outage',
   shows:
     'PD is down for less than half a second under heavy writes. Each store caches a second’s worth of timestamps in several batches, so no client notices. ' +
     'Without R-BATCH-LIST it keeps only the last batch, which runs out at once, and writes fail with TsoBatchUsedUp.',
   config: {
-    ...WATCHABLE_CONFIG,
-    causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
-    ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
+    ...FAST_TIMERS_CONFIG,
+    causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
+    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
   },
   workload: [
     {
-      ...DRILL_LOAD,
+      ...SCRIPTED_STORY_LOAD,
       threads: 16,
       keys: 200,
       readPercent: 0,

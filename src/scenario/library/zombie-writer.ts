@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
 import { story, withProductionKeepalive } from './story.ts';
 
 /** The story of tiflow#9440: a capture keeps writing after its lease has expired. */
@@ -12,15 +12,15 @@ export const zombieWriter = story({
     'reassigns a span. Here the downstream cluster rejects an outdated fencing token. Switch R-FENCE off to see the damage, or set config.ticdc.fence to ' +
     'leaseWait for the other remedy.',
   seed: 14,
-  cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
+  cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   // Resolved timestamps are rare, so many rows are sorted at once and leave in many batches. When the capture pauses, it still holds most
   // of them.
   config: withProductionKeepalive({
-    ...BARE_CONFIG,
-    cdc: { ...BARE_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS },
+    ...NO_SAFE_INTERVAL_CONFIG,
+    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS },
   }),
   rules: { off: [], on: ['R-FENCE'] },
-  workload: [traffic({ endAtUs: 8 * US_PER_S, keys: 16 })],
+  workload: [mixedTraffic({ endAtUs: 8 * US_PER_S, keys: 16 })],
   commands: [
     { at: 2_415 * US_PER_MS, do: 'pause', process: 'capture-a' },
     { at: 8_500 * US_PER_MS, do: 'resume', process: 'capture-a' },

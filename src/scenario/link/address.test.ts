@@ -6,7 +6,7 @@ import { aStoreDies } from '../library/a-store-dies.ts';
 import { libraryDoc } from '../library/index.ts';
 import { readAddress, runAddress, writeAddress } from './address.ts';
 import type { Address } from './address.ts';
-import { SCREEN_WORDS } from './route.ts';
+import { SCREEN_ROUTES } from './route.ts';
 
 const VIEWPOINT = { at: 1_000, selection: null, clicks: [] };
 const OWN = runAddress({ ...aStoreDies, id: 'mine' }, { ...VIEWPOINT, clicks: [1], opens: 'edit' });
@@ -96,5 +96,5 @@ test('no link is made that would not open', async () => {
 });
 
 test('no story is hidden by a screen of its name', () => {
-  expect(SCREEN_WORDS.filter((word) => libraryDoc(word) !== null)).toEqual([]);
+  expect(SCREEN_ROUTES.filter((word) => libraryDoc(word) !== null)).toEqual([]);
 });

@@ -10,15 +10,15 @@ import { FORMER_CHAPTERS } from '../library/former-chapters.ts';
 import { libraryDoc } from '../library/index.ts';
 import { THIS_SCREEN } from '../library/lessons/this-screen.ts';
 import { stepRun } from '../library/path-runs.ts';
-import { PATH_IDS, stepHref, stepsOf, type PathPlace } from '../library/paths.ts';
+import { PATH_IDS, stepHref, stepsOf, type PathStepRef } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
 import { CHOICE_PARAMS } from './choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
 import type { DecodedLink, LinkOptions } from './codec.ts';
 import { layoutsParams, readLayouts } from './layouts.ts';
-import { paramOf, query, releaseIn } from './route.ts';
+import { paramOf, queryString, releaseIn } from './route.ts';
 import type { Route } from './route.ts';
-import type { RunPrint } from './run-print.ts';
+import type { LinkFingerprint } from './run-print.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
@@ -27,7 +27,7 @@ import type { Viewpoint } from './viewpoint.ts';
 export type Address =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
-  | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathPlace)
+  | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathStepRef)
   | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** A hunt for a violation. Without a rule, it searches random scenarios. */
@@ -37,7 +37,7 @@ interface RunAddress {
   readonly kind: 'run';
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
-  readonly print: RunPrint | null;
+  readonly print: LinkFingerprint | null;
 }
 
 /** A parsed URL, with its origin and what was ignored or dropped. */
@@ -48,7 +48,7 @@ export interface Link extends Pick<DecodedLink, 'origin' | 'ignored' | 'droppedS
 export function runAddress(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
-  print: RunPrint | null = null,
+  print: LinkFingerprint | null = null,
 ): Address {
   return { kind: 'run', scenario, viewpoint, print };
 }
@@ -66,7 +66,7 @@ export async function writeAddress(
   }
   const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok(paramsOf(address));
   if (!params.ok) return params;
-  const link = `#/${pathOf(address)}${query([...params.value, `r=${RELEASE}`])}`;
+  const link = `#/${pathOf(address)}${queryString([...params.value, `r=${RELEASE}`])}`;
   if (link.length <= LIMITS.linkChars) return ok(link);
   return fail(`these layouts do not fit into a link (${LIMITS.linkChars} characters); compare fewer`);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { drawsOf } from '../../../tests/matrix.ts';
 import { Rng } from '../../base/rng.ts';
 import { decodeLink } from './codec.ts';
-import { badLinks, wholeLinks } from '../testing.ts';
+import { badLinks, validLinks } from '../testing.ts';
 
 const COUNT = drawsOf(10_000);
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
@@ -11,7 +11,7 @@ test(
   'thousands of bad links: each is a run or one line, in little memory @full',
   { timeout: 120_000 },
   async () => {
-    for (const link of await wholeLinks()) expect((await decodeLink(link)).ok, link).toBe(true);
+    for (const link of await validLinks()) expect((await decodeLink(link)).ok, link).toBe(true);
     const links = await badLinks(Rng.fromSeed(5), COUNT);
     expect(links).toHaveLength(COUNT);
     const refused = new Map<string, number>();

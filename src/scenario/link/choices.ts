@@ -34,7 +34,7 @@ export interface Choices {
 }
 
 /** The display choices that a link or a lesson sets. The others keep their defaults. */
-export type Chosen = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> };
+export type PartialChoices = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> };
 
 interface Choice<T> {
   readonly usual: T;
@@ -89,7 +89,7 @@ const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
 export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof Choices)[];
 export const CHOICE_PARAMS = CHOICE_KEYS.map((key) => CHOICES[key].param);
 
-const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) => unknown): Chosen =>
+const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) => unknown): PartialChoices =>
   Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
 export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choices;
@@ -98,7 +98,7 @@ export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choi
  * Returns the choices of a viewpoint or of the page's state that differ from the defaults. Unless `usualView` is given, every stage view
  * counts as chosen.
  */
-export function chosenIn(source: Partial<Choices>, usualView?: StageView): Chosen {
+export function nonDefaultChoices(source: Partial<Choices>, usualView?: StageView): PartialChoices {
   const usual = { ...NO_CHOICES, stageView: usualView };
   return pick(
     CHOICE_KEYS.filter((key) => source[key] !== undefined && !samePlain(source[key], usual[key])),
@@ -107,14 +107,14 @@ export function chosenIn(source: Partial<Choices>, usualView?: StageView): Chose
 }
 
 /** Parses one link parameter as a choice; null if it is not one, or its value is malformed. */
-export function readChoice(param: string, text: string): Chosen | null {
+export function readChoice(param: string, text: string): PartialChoices | null {
   const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
   const value = key && CHOICES[key].read(text);
   return key === undefined || value === undefined ? null : { [key]: value };
 }
 
-export function choiceParams(source: Chosen): (readonly [param: string, text: string])[] {
-  const chosen = chosenIn(source);
+export function choiceParams(source: PartialChoices): (readonly [param: string, text: string])[] {
+  const chosen = nonDefaultChoices(source);
   return CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
     const choice: Choice<unknown> = CHOICES[key];
     return [choice.param, (choice.write ?? String)(chosen[key] ?? '')];

@@ -1,7 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { samePlain } from '../../base/same.ts';
-import { show } from '../../model/arguments.ts';
+import { formatArgument } from '../../model/arguments.ts';
 import { isReleaseName, RELEASE } from '../../model/release.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
@@ -14,13 +14,13 @@ import { deflateAscii, inflateAscii } from './deflate.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
-import { reworded } from './former-words.ts';
-import { query, releaseIn, routeOf, splitParams } from './route.ts';
+import { withCurrentWording } from './former-words.ts';
+import { queryString, releaseIn, routeOf, splitParams } from './route.ts';
 import type { Param, Route } from './route.ts';
-import type { RunPrint } from './run-print.ts';
-import { formatPrint, parsePrint } from './run-print.ts';
+import type { LinkFingerprint } from './run-print.ts';
+import { formatLinkFingerprint, parseLinkFingerprint } from './run-print.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
-import { isLook, isTool, NO_VIEWPOINT, SELECTION, WHY } from './viewpoint.ts';
+import { isLook, isTool, NO_VIEWPOINT, SELECTION, WHY_IT_BROKE } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
@@ -59,24 +59,24 @@ export interface LinkOptions {
 
 const SUM_HEAD = '{"sum":"';
 const SUM_DIGITS = 8;
-/** Placeholder for an `fp` that is not text. It is too short to parse as a `RunPrint`. */
+/** Placeholder for an `fp` that is not text. It is too short to parse as a `LinkFingerprint`. */
 const INVALID_PRINT = '?';
 
 /** Returns the link of a run from `#` on, without any secret. Fails if the run does not fit into a link. */
 export async function encodeLink(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
-  print: RunPrint | null = null,
+  print: LinkFingerprint | null = null,
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
   // The release parameter comes last, so that a truncated link does not claim to list all clicks.
   const named = release ? [`r=${RELEASE}`] : [];
   const story = libraryDoc(scenario.id);
-  const fp = print === null || print.steps === 0 ? '' : formatPrint(print, seededId(scenario));
+  const fp = print === null || print.steps === 0 ? '' : formatLinkFingerprint(print, seededId(scenario));
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
     const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
     return ok(
-      `#/${scenario.id}${query([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...named])}`,
+      `#/${scenario.id}${queryString([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...named])}`,
     );
   }
   const inside = packsOrigin ? { params: [...clicksParam(viewpoint), ...named].join('&') } : {};
@@ -85,7 +85,7 @@ export async function encodeLink(
     : [...viewpointParams(viewpoint), ...named];
   const payload = await encodePayload(scenario, story, { fp, ...inside });
   if (!payload.ok) return payload;
-  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${query(outside)}`;
+  const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(outside)}`;
   return link.length > LIMITS.linkChars ? fail(tooLarge()) : ok(link);
 }
 
@@ -109,7 +109,7 @@ export async function decodeLink(address: string): Promise<Result<DecodedLink>> 
   const route = readRoute(address);
   if (!route.ok) return route;
   if (route.value.kind === 'run') return await decodeRoute(route.value);
-  return fail(`link: expected a run such as #/first-light?seed=7, got ${show(address)}`);
+  return fail(`link: expected a run such as #/first-light?seed=7, got ${formatArgument(address)}`);
 }
 
 export function readRoute(address: string): Result<Route> {
@@ -117,7 +117,7 @@ export function readRoute(address: string): Result<Route> {
     return fail(`link: ${address.length} characters, at most ${LIMITS.linkChars} are read`);
   const route = routeOf(address);
   return route === null
-    ? fail(`link: expected something like #/first-light?seed=7, got ${show(address)}`)
+    ? fail(`link: expected something like #/first-light?seed=7, got ${formatArgument(address)}`)
     : ok(route);
 }
 
@@ -162,7 +162,7 @@ function findStory(id: string): Result<LinkedRun> {
   const scenario = libraryDoc(id);
   if (scenario !== null) return ok({ scenario, fp: '', params: [], dropped: [] });
   const ids = libraryList().map((entry) => entry.id);
-  return fail(`link: no story ${show(id)}${didYouMean(id, ids)}`);
+  return fail(`link: no story ${formatArgument(id)}${didYouMean(id, ids)}`);
 }
 
 function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSecrets'> {
@@ -176,7 +176,7 @@ function originOf(
   ignored: readonly string[],
 ): Pick<DecodedLink, 'origin' | 'ignored'> {
   if (fp === null) return { origin: { print: null, mayDiffer: true }, ignored };
-  const print = fp === '' ? null : parsePrint(fp, seededId(scenario));
+  const print = fp === '' ? null : parseLinkFingerprint(fp, seededId(scenario));
   return {
     origin: { print, mayDiffer: false },
     ignored: fp === '' || print !== null ? ignored : [...ignored, 'fp'],
@@ -190,7 +190,7 @@ function seededId({ id, seed }: ScenarioDoc): string {
 async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   const match = /^v(\d{1,6})(?:\.(.*))?$/s.exec(text);
   if (match === null)
-    return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${show(`#/run/${text}`)}`);
+    return fail(`link: expected #/run/v${DOCUMENT_VERSION}.…, got ${formatArgument(`#/run/${text}`)}`);
   const version = Number(match[1]);
   if (version > DOCUMENT_VERSION)
     return fail(`link: made by a newer Raftide (v${version}); this one reads up to v${DOCUMENT_VERSION}`);
@@ -218,7 +218,7 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
     scenario:
       story !== null && wordsFrom === 'library'
         ? { ...parsed.value, ...words(story) }
-        : reworded(parsed.value),
+        : withCurrentWording(parsed.value),
     fp,
     params,
     dropped: parsed.droppedSecrets ?? [],
@@ -273,19 +273,21 @@ export function readParams(params: readonly Param[]): Result<Params> {
   for (const [name, value] of params) {
     if (name === 'seed') {
       if (!/^\d{1,16}$/.test(value) || !Number.isSafeInteger(Number(value)))
-        return fail(`link: seed: expected a whole number, got ${show(value)}`);
+        return fail(`link: seed: expected a whole number, got ${formatArgument(value)}`);
       seed = Number(value);
     } else if (name === 't') {
       at = parseDuration(value);
       if (at === null || at > LIMITS.untilUs)
-        return fail(`link: t: expected a moment such as 12.5s within the first hour, got ${show(value)}`);
+        return fail(
+          `link: t: expected a moment such as 12.5s within the first hour, got ${formatArgument(value)}`,
+        );
     } else if (name === 'sel') {
       if (!SELECTION.test(value))
-        return fail(`link: sel: expected something like region:3, got ${show(value)}`);
+        return fail(`link: sel: expected something like region:3, got ${formatArgument(value)}`);
       selection = value;
     } else if (name === 'vs') {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
-        return fail(`link: vs: expected changes such as --off R-SORT, got ${show(value)}`);
+        return fail(`link: vs: expected changes such as --off R-SORT, got ${formatArgument(value)}`);
       rest = { ...rest, versus: value };
     } else if (name === 'fp') {
       fp = value;
@@ -303,7 +305,7 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
-  if (name === 'break' && (value === WHY || GUARDED_RULES.some(({ id }) => id === value)))
+  if (name === 'break' && (value === WHY_IT_BROKE || GUARDED_RULES.some(({ id }) => id === value)))
     return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
@@ -343,7 +345,9 @@ export function checkViewpoint({
     if (samePlain(read, NO_VIEWPOINT)) continue;
     const kept = Object.entries(read ?? {}).find(([each]) => each === name);
     if (!samePlain(kept?.[1], typeof given === 'string' ? withoutSecretsInText(given) : given))
-      return fail(`view.${name}: expected a value that decodeLink could return, got ${show(given)}`);
+      return fail(
+        `view.${name}: expected a value that decodeLink could return, got ${formatArgument(given)}`,
+      );
     viewpoint = { ...viewpoint, [name]: given };
   }
   return ok(viewpoint);

@@ -5,7 +5,7 @@ import { withTimers } from '../document/with-timers.ts';
 import { libraryDoc } from '../library/index.ts';
 import { originalOf } from '../library/original.ts';
 import { decodeLink, encodeLink } from './codec.ts';
-import { FORMER_TIMINGS, FORMER_WORDS, reworded } from './former-words.ts';
+import { FORMER_TIMINGS, FORMER_TEXT_CHECKSUMS, withCurrentWording } from './former-words.ts';
 
 test('a link with a story’s former caption opens with today’s, and keeps what its sender wrote', async () => {
   const story = must(libraryDoc('ycsb-a'), 'the story');
@@ -50,12 +50,14 @@ test.each(SAVED)('$id with its former captions opens as the story, on either tim
 test.each(SAVED)('$id keeps the moments of its captions once one was edited', (saved) => {
   for (const edit of [{ caption: 'Mine.' }, { on: { at: 1 } }]) {
     const beats = saved.beats.map((beat, i) => (i === 0 ? { ...beat, ...edit } : beat));
-    expect(reworded({ ...saved, beats }).beats.map(({ on }) => on)).toEqual(beats.map(({ on }) => on));
+    expect(withCurrentWording({ ...saved, beats }).beats.map(({ on }) => on)).toEqual(
+      beats.map(({ on }) => on),
+    );
   }
 });
 
 test('former words belong to stories of the library', () => {
-  expect(Object.keys({ ...FORMER_WORDS, ...FORMER_TIMINGS }).filter((id) => libraryDoc(id) === null)).toEqual(
-    [],
-  );
+  expect(
+    Object.keys({ ...FORMER_TEXT_CHECKSUMS, ...FORMER_TIMINGS }).filter((id) => libraryDoc(id) === null),
+  ).toEqual([]);
 });

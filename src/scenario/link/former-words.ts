@@ -8,7 +8,7 @@ import { checksum } from './checksum.ts';
  * The checksums of titles, descriptions and captions that stories had in earlier releases. A link carries these texts once anything in
  * them differs from the story's, such as a caption's time on other timers. Whoever rewords one adds its old checksum here.
  */
-export const FORMER_WORDS: Readonly<Record<string, readonly string[]>> = {
+export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> = {
   'first-light': ['a01a739b', '70f4947f'],
   'a-store-dies': ['34eed001'],
   'resolved-ts': ['41110b23', '8e3837bf'],
@@ -86,7 +86,7 @@ export const FORMER_WORDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The `timingOf` checksums of the captions that stories had in earlier releases, on both timers. Whoever moves or adds a caption adds the
+ * The `captionTimingChecksum` checksums of the captions that stories had in earlier releases, on both timers. Whoever moves or adds a caption adds the
  * old checksums here.
  */
 export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
@@ -119,7 +119,7 @@ export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns a checksum of the ids, triggers and suggested actions of a list of captions, but not of their texts. */
-export function timingOf(beats: readonly Beat[]): string {
+export function captionTimingChecksum(beats: readonly Beat[]): string {
   const rows = beats.map(({ id, on, tryNext }) => [
     id,
     'at' in on ? on.at : [on.kind, on.nth, on.region, on.process],
@@ -132,14 +132,14 @@ export function timingOf(beats: readonly Beat[]): string {
  * Replaces a story's former wording with the current one, so that the page recognises the story and can translate it. Texts that a user
  * edited stay. Captions are moved or added only if none was edited.
  */
-export function reworded(scenario: ScenarioDoc): ScenarioDoc {
+export function withCurrentWording(scenario: ScenarioDoc): ScenarioDoc {
   const story = libraryDoc(scenario.id);
   if (story === null) return scenario;
-  const former = FORMER_WORDS[story.id] ?? [];
+  const former = FORMER_TEXT_CHECKSUMS[story.id] ?? [];
   const current = (text: string, today = text) => (former.includes(checksum(text)) ? today : text);
   const captionOf = (beat: Beat) => story.beats.find(({ id }) => id === beat.id)?.caption;
   const beats = scenario.beats.map((beat) => ({ ...beat, caption: current(beat.caption, captionOf(beat)) }));
-  const hasFormerTiming = FORMER_TIMINGS[story.id]?.includes(timingOf(beats)) === true;
+  const hasFormerTiming = FORMER_TIMINGS[story.id]?.includes(captionTimingChecksum(beats)) === true;
   const isOutdated = hasFormerTiming && beats.every((beat) => beat.caption === captionOf(beat));
   return {
     ...scenario,

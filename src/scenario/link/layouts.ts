@@ -2,7 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { LAYOUT_LOADS, LAYOUTS_MAX } from '../../model/layouts.ts';
 import { layoutOf } from '../layouts/layout.ts';
-import { isPreset, PRESET_IDS, USUAL_PRESETS } from '../layouts/presets.ts';
+import { isPreset, PRESET_IDS, DEFAULT_PRESETS } from '../layouts/presets.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { paramOf } from './route.ts';
@@ -29,7 +29,7 @@ export async function layoutsParams(request: LayoutsRequest): Promise<Result<str
 export async function readLayouts(params: readonly Param[]): Promise<Result<LayoutsRequest>> {
   const load = LAYOUT_LOADS.find((each) => each === (paramOf(params, 'load') ?? 'txn'));
   if (load === undefined) return fail('link: expected load=txn or load=raw');
-  const words = paramOf(params, 'of')?.split(',') ?? USUAL_PRESETS;
+  const words = paramOf(params, 'of')?.split(',') ?? DEFAULT_PRESETS;
   if (words.length > LAYOUTS_MAX)
     return fail(`link: expected at most ${LAYOUTS_MAX} layouts, got ${words.length}`);
   const of: LayoutsRequest['of'][number][] = [];

@@ -2,12 +2,12 @@ import { isReleaseName } from '../../model/release.ts';
 import { fragmentOf } from './pasted.ts';
 
 /** The first path segments of the URLs that open a screen other than a run. No story may have one of these as its id. */
-export const SCREEN_WORDS = ['course', 'new', 'layouts', 'hunt', 'design', 'explain'] as const;
+export const SCREEN_ROUTES = ['course', 'new', 'layouts', 'hunt', 'design', 'explain'] as const;
 
 /** A URL split into its parts. Splitting needs neither the library nor the codec, so the page knows the route at once. */
 export interface Route {
   /** The screen that the URL opens; `home` if its path is empty. */
-  readonly kind: (typeof SCREEN_WORDS)[number] | 'run' | 'home';
+  readonly kind: (typeof SCREEN_ROUTES)[number] | 'run' | 'home';
   /** The path after the screen's name, or the whole path of a run. */
   readonly path: string;
   readonly params: readonly Param[];
@@ -22,7 +22,7 @@ export function routeOf(text: string): Route | null {
   const [path = '', ...search] = fragment.split('?');
   const params = splitParams(search.join('?'));
   const [first, ...rest] = path.replace(/\/$/, '').split('/');
-  const kind = SCREEN_WORDS.find((word) => word === first);
+  const kind = SCREEN_ROUTES.find((word) => word === first);
   if (kind !== undefined) return { kind, path: rest.join('/'), params };
   return { kind: path === '' ? 'home' : 'run', path, params };
 }
@@ -49,7 +49,7 @@ export function splitParams(search: string): Param[] {
     });
 }
 
-export function query(params: readonly string[]): string {
+export function queryString(params: readonly string[]): string {
   return params.length === 0 ? '' : `?${params.join('&')}`;
 }
 

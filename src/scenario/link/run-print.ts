@@ -9,21 +9,21 @@ import { digitChar, digitOf } from './base64url.ts';
  *
  *    0 ┼┼─┼──┼───┼────┼─────┼──────┼ … ┼ the last step
  */
-export interface RunPrint {
-  /** The time of the last digit, in steps of {@link PRINT_STEP_US}; 0 for a run that has hardly begun. */
+export interface LinkFingerprint {
+  /** The time of the last digit, in steps of {@link FINGERPRINT_STEP_US}; 0 for a run that has hardly begun. */
   readonly steps: number;
-  /** The fingerprint digits, from 0 to 63, one for each of {@link printSteps}. */
+  /** The fingerprint digits, from 0 to 63, one for each of {@link fingerprintSteps}. */
   readonly digits: readonly number[];
 }
 
 /** The time unit of a link's short fingerprint. Existing links depend on it and on the constants below, so they must not change. */
-export const PRINT_STEP_US: SimTime = 100_000;
+export const FINGERPRINT_STEP_US: SimTime = 100_000;
 const MOMENTS = 16;
 const STEPS_CHARS = 3;
 const SUM_CHARS = 2;
 
-/** Returns the steps at which a `RunPrint` of this many steps has its digits, in order. */
-export function printSteps(steps: number): readonly number[] {
+/** Returns the steps at which a `LinkFingerprint` of this many steps has its digits, in order. */
+export function fingerprintSteps(steps: number): readonly number[] {
   const places: number[] = [];
   for (let i = 1; i <= MOMENTS && steps > 0; i++) {
     const place = Math.ceil((steps * i * i) / (MOMENTS * MOMENTS));
@@ -33,22 +33,22 @@ export function printSteps(steps: number): readonly number[] {
 }
 
 /**
- * Formats a `RunPrint` for a link. `of` identifies the scenario and seed, and is part of the checksum, since a fingerprint means nothing
+ * Formats a `LinkFingerprint` for a link. `of` identifies the scenario and seed, and is part of the checksum, since a fingerprint means nothing
  * for another seed.
  */
-export function formatPrint({ steps, digits }: RunPrint, of: string): string {
+export function formatLinkFingerprint({ steps, digits }: LinkFingerprint, of: string): string {
   const text = number(steps, STEPS_CHARS) + digits.map(digitChar).join('');
   return sumOf(text, of) + text;
 }
 
-/** Parses a `RunPrint` from a link; null if it is corrupt, or belongs to another scenario or seed than `of`. */
-export function parsePrint(text: string, of: string): RunPrint | null {
+/** Parses a `LinkFingerprint` from a link; null if it is corrupt, or belongs to another scenario or seed than `of`. */
+export function parseLinkFingerprint(text: string, of: string): LinkFingerprint | null {
   const rest = text.slice(SUM_CHARS);
   if (text.length > SUM_CHARS + STEPS_CHARS + MOMENTS || text !== sumOf(rest, of) + rest) return null;
   let steps = 0;
   for (const char of rest.slice(0, STEPS_CHARS)) steps = steps * 64 + digitOf(char);
   const digits = Array.from(rest.slice(STEPS_CHARS), digitOf);
-  const isWhole = !Array.from(rest, digitOf).includes(-1) && digits.length === printSteps(steps).length;
+  const isWhole = !Array.from(rest, digitOf).includes(-1) && digits.length === fingerprintSteps(steps).length;
   return isWhole ? { steps, digits } : null;
 }
 

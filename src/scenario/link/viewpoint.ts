@@ -1,7 +1,7 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Chosen } from './choices.ts';
-import type { RunPrint } from './run-print.ts';
+import type { PartialChoices } from './choices.ts';
+import type { LinkFingerprint } from './run-print.ts';
 
 /** The values of a link's `look=`: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;
@@ -32,7 +32,7 @@ export function isTool(text: string | null): text is ToolId {
 }
 
 /** The display state that a link carries besides the run, such as the time, the selection and the tool. */
-export interface Viewpoint extends Chosen {
+export interface Viewpoint extends PartialChoices {
   /** The time of the playhead; null for the beginning. */
   readonly at: SimTime | null;
   /** The selected entity; null if nothing is selected. */
@@ -48,7 +48,7 @@ export interface Viewpoint extends Chosen {
   readonly tool?: ToolId;
   /** The number of the lesson's stop, from 1. */
   readonly stop?: number;
-  /** The rule with and without which the run is shown side by side. For {@link WHY}, the run is shown with whatever broke it. */
+  /** The rule with and without which the run is shown side by side. For {@link WHY_IT_BROKE}, the run is shown with whatever broke it. */
   readonly brokenRule?: string;
   /** Opens the run in the builder (`edit`) or in a hunt. */
   readonly opens?: 'edit' | 'hunt';
@@ -57,14 +57,14 @@ export interface Viewpoint extends Chosen {
 }
 
 /** The value of `brokenRule` that shows the run as it is, with whichever rule or commands break it. */
-export const WHY = 'why';
+export const WHY_IT_BROKE = 'why';
 
 export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
 
 /** What a link says about the version of Raftide that made it. */
 export interface LinkOrigin {
   /** The short fingerprint of the run that the link's sender saw; null if the link has none. */
-  readonly print: RunPrint | null;
+  readonly print: LinkFingerprint | null;
   /** True if the link was made before links had fingerprints. The model has changed for every run since. */
   readonly mayDiffer: boolean;
   /** The release that made the link; absent if it names none. */

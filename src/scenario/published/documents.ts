@@ -28,7 +28,7 @@ const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
 
 /** A setup of three zones, each with a store and a PD member. Each of six Regions has its own thread. */
-export const PLAIN: Setup = {
+export const PLAIN_SETUP: Setup = {
   cluster: {
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
     etcd: null,
@@ -39,17 +39,20 @@ export const PLAIN: Setup = {
 };
 
 /** The plain setup with the leader lease that was PD's default before 8.5.2. */
-export const OLD_LEASE: Setup = { ...PLAIN, config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } } };
+export const OLD_PD_LEASE_SETUP: Setup = {
+  ...PLAIN_SETUP,
+  config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } },
+};
 
 export const MANY_REGIONS: Setup = {
-  cluster: { ...PLAIN.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
+  cluster: { ...PLAIN_SETUP.cluster, splitKeys: upTo(149).map((i) => `t1_r${i + 1}`) },
   workload: [{ ...BANK, threads: 2, accounts: 150 }],
 };
 
 export const CHANGEFEED: Setup = {
-  ...PLAIN,
+  ...PLAIN_SETUP,
   cluster: {
-    ...PLAIN.cluster,
+    ...PLAIN_SETUP.cluster,
     captures: storesIn(2, 3),
     recovery: { az: 'az-2' },
     changefeeds: [{ id: 'cf-1', spans: 2, splitKeys: ['t1_r30'] }],

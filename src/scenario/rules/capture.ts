@@ -1,4 +1,4 @@
-import { extraRule, remedy, rule } from './rule.ts';
+import { extraRule, ruleWithSettings, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const WRITER = 'single-writer';
@@ -23,7 +23,7 @@ export const CAPTURE_RULES: readonly RuleSpec[] = [
     'migration: cdc/pkg/regionspan/region_range_lock.go',
     'merge-subscribed-twice',
   ),
-  remedy(
+  ruleWithSettings(
     ['config.causalTs.flushOn=candidate'],
     'R-SAFE-INTERVAL',
     'The safe interval is subtracted from a resolved ts before it is used.',

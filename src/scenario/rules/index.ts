@@ -5,7 +5,7 @@ import { READ_RULES } from './reads.ts';
 import { RECOVERY_RULES } from './recovery.ts';
 import { SCHEMA_RULES } from './schemas.ts';
 import { TIMESTAMP_RULES } from './timestamps.ts';
-import { needing, rule } from './rule.ts';
+import { rulesNeedingFeature, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 import { TXN_RULES } from './txn.ts';
 import { STREAM_RULES } from './streaming.ts';
@@ -87,7 +87,7 @@ export const RULES: readonly RuleSpec[] = [
     'Raft thesis, 6.3; client-go: internal/locate/region_request.go, which sends it again',
     'cas-sent-twice',
   ),
-  ...needing(
+  ...rulesNeedingFeature(
     'relay',
     rule(
       'R-RELAY-OWN-ACK',
@@ -178,14 +178,14 @@ function specOf(id: string): RuleSpec | undefined {
 }
 
 /** True if the rule `id` holds in a run with these rule settings. */
-export function holds(rules: RuleSet, id: string): boolean {
+export function ruleHolds(rules: RuleSet, id: string): boolean {
   return specOf(id)?.initially === 'off' ? (rules.on ?? []).includes(id) : !rules.off.includes(id);
 }
 
 /** Returns the rule settings with one rule switched on or off. A rule in its default state is not listed. An unknown id is always listed. */
 export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   const spec = specOf(id);
-  if (spec !== undefined && holds(rules, id) === wanted) return rules;
+  if (spec !== undefined && ruleHolds(rules, id) === wanted) return rules;
   const { off, on = [] } = rules;
   const listedOff = off.filter((each) => each !== id);
   const listedOn = on.filter((each) => each !== id);
@@ -196,7 +196,7 @@ export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
 }
 
 /** True if the story is timed so that a rule decides its outcome. On other timers that race may not happen. */
-export function stagesRace(story: string): boolean {
+export function storyShowsRule(story: string): boolean {
   return story !== '' && RULES.some((entry) => entry.story === story);
 }
 

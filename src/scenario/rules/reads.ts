@@ -1,11 +1,11 @@
-import { needing, rule } from './rule.ts';
+import { rulesNeedingFeature, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const SNAPSHOT = ['snapshot-isolation', 'bank-sum'];
 const SAFE_TS = ['safe-ts-sound'];
 
 /** The protocol rules of follower reads and stale reads. */
-export const READ_RULES: readonly RuleSpec[] = needing(
+export const READ_RULES: readonly RuleSpec[] = rulesNeedingFeature(
   'readers',
   rule(
     'R-REPLICA-APPLIED',

@@ -1,13 +1,13 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { RuleSpec } from './rule.ts';
-import { needing, provoked, rule } from './rule.ts';
+import { rulesNeedingFeature, ruleWithCommands, rule } from './rule.ts';
 
 const POINT = 'point-in-time';
 const COVERAGE = 'redo-coverage';
 
 /** The protocol rules of syncpoints and the redo log. docs/protocols/recovery.md says what happens without each. */
 export const RECOVERY_RULES: readonly RuleSpec[] = [
-  ...needing(
+  ...rulesNeedingFeature(
     'syncpoints',
     rule(
       'R-SYNCPOINT-KEEP',
@@ -17,9 +17,9 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
       'dr-syncpoint-race',
     ),
   ),
-  ...needing(
+  ...rulesNeedingFeature(
     'redo',
-    provoked(
+    ruleWithCommands(
       [
         { at: 5 * US_PER_S, do: 'disaster' },
         { at: 8 * US_PER_S, do: 'recover', way: 'redo' },

@@ -44,13 +44,13 @@ export const rule = (
 ): RuleSpec => ({ id, words, guards, source, story, initially: 'on' });
 
 /** Defines a rule that matters only in a system with another flaw, which the settings `given` add to its story. */
-export const remedy = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
+export const ruleWithSettings = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   given,
 });
 
 /** Defines a rule whose story shows no visible harm until the commands `provoke` are added. */
-export const provoked = (
+export const ruleWithCommands = (
   provoke: readonly ScenarioCommand[],
   ...entry: Parameters<typeof rule>
 ): RuleSpec => ({
@@ -65,5 +65,5 @@ export const extraRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
 });
 
 /** Marks rules as applying only in a scenario with the given feature. */
-export const needing = (needs: Feature, ...rules: readonly RuleSpec[]): RuleSpec[] =>
+export const rulesNeedingFeature = (needs: Feature, ...rules: readonly RuleSpec[]): RuleSpec[] =>
   rules.map((each) => ({ ...each, needs }));

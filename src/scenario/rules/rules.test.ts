@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { holds, RULE_IDS, RULES, withRule } from './index.ts';
+import { ruleHolds, RULE_IDS, RULES, withRule } from './index.ts';
 
 /** Returns the rule ids that appear in quotes in the simulated servers' code, which are the rules that something reads. */
 function idsInSystems(): Set<string> {
@@ -32,9 +32,9 @@ test('no rule is there twice', () => {
 test('a switched rule holds or not, and switching it back leaves nothing behind', () => {
   for (const { id, initially } of RULES) {
     const before = { off: [] };
-    expect(holds(before, id)).toBe(initially === 'on');
+    expect(ruleHolds(before, id)).toBe(initially === 'on');
     const switched = withRule(before, id, initially === 'off');
-    expect(holds(switched, id)).toBe(initially === 'off');
+    expect(ruleHolds(switched, id)).toBe(initially === 'off');
     expect(withRule(switched, id, initially === 'on')).toEqual(before);
   }
 });

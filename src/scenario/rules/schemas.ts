@@ -1,4 +1,4 @@
-import { needing, rule } from './rule.ts';
+import { rulesNeedingFeature, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 /** The protocol rules for schema changes in a changefeed. docs/protocols/schema-changes.md says what happens without each. */
@@ -73,7 +73,7 @@ export const SCHEMA_RULES: readonly RuleSpec[] = [
     'tiflow#3929; tiflow#4048',
     'ddl-column-first',
   ),
-  ...needing(
+  ...rulesNeedingFeature(
     'redo',
     rule(
       'R-REDO-DDL',

@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { needing, provoked, rule } from './rule.ts';
+import { rulesNeedingFeature, ruleWithCommands, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
 const TSO = 'tso-monotonic';
@@ -80,7 +80,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv: components/causal_ts/src/tso.rs',
     'h10-failed-flush',
   ),
-  provoked(
+  ruleWithCommands(
     [{ at: 3_145 * US_PER_MS, do: 'get', key: 'a' }],
     'R-CLEAR-INSERT-ATOMIC',
     'A flush empties the timestamp cache and inserts the new batch in one atomic step.',
@@ -95,7 +95,7 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv#12970',
     'write-without-pd',
   ),
-  ...needing(
+  ...rulesNeedingFeature(
     'hlc',
     rule(
       'R-RMT-LEADER',

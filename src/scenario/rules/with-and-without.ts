@@ -5,12 +5,12 @@ import { withRule } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 
 /** True if a scenario is one of the rule's stories, or has the rule switched off. A rule without a story matches any scenario. */
-export function isAbout(rule: RuleSpec, { id, rules }: ScenarioDoc): boolean {
+export function isScenarioForRule(rule: RuleSpec, { id, rules }: ScenarioDoc): boolean {
   return [id, ''].includes(rule.story) || rule.alsoIn === id || rules.off.includes(rule.id);
 }
 
 /** Returns the scenario with the rule on and with it off. Both get the rule's `given` settings and its `provoke` commands. */
-export function withAndWithout(
+export function withAndWithoutRule(
   rule: RuleSpec,
   scenario: ScenarioDoc,
 ): Result<{ readonly safe: ScenarioDoc; readonly broken: ScenarioDoc }> {

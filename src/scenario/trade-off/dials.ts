@@ -1,8 +1,8 @@
 import { samePlain } from '../../base/same.ts';
 import { US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
-import type { FigurePair, PointLine } from '../../model/trade-off.ts';
+import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
 import { withoutTimestampCache } from '../document/baselines.ts';
-import { inOrder, isNotIn } from '../document/commands.ts';
+import { sortCommands, isNotIn } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { timersOf } from '../document/timers.ts';
 import type { StoryId } from '../library/catalogue.ts';
@@ -30,7 +30,7 @@ export interface Dial {
 }
 
 export type Alternatives = Readonly<
-  Partial<Record<Exclude<PointLine, 'own'>, (own: ScenarioDoc) => ScenarioDoc | null>>
+  Partial<Record<Exclude<CurveKind, 'own'>, (own: ScenarioDoc) => ScenarioDoc | null>>
 >;
 
 const ZONES = ['az-1', 'az-2', 'az-3'];
@@ -80,7 +80,7 @@ export const DIALS = {
     alternatives: {
       baseline: (own) => ({
         ...own,
-        commands: inOrder(
+        commands: sortCommands(
           own.commands.flatMap((each): ScenarioCommand[] =>
             kills(each, 'capture-b')
               ? [

@@ -4,7 +4,7 @@ import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { parseDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { formatAction, formatSeconds } from '../actions/index.ts';
-import { isOfCapture } from '../document/baselines.ts';
+import { isCaptureFaultOrRepair } from '../document/baselines.ts';
 import { isContinuation } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { setPaths } from '../document/set.ts';
@@ -90,7 +90,10 @@ export function fieldText(path: string, value: unknown): string {
 }
 
 /** Like `setPaths`, but a leader lease that would outlast the election timeout is cut to nine tenths of it, as in TiKV's defaults. */
-export function setWithLease(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
+export function setPathsFittingLease(
+  scenario: ScenarioDoc,
+  assignments: readonly string[],
+): Result<ScenarioDoc> {
   const withLease = (leaderLeaseUs: number) => {
     const { config } = scenario;
     return setPaths(
@@ -109,7 +112,7 @@ export function setWithLease(scenario: ScenarioDoc, assignments: readonly string
 /** Returns values to try for a field: its current value, and the nearest round values that the document allows. */
 export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: Field): string[] {
   const isValid = (each: unknown) => {
-    const run = setWithLease(scenario, [`${path}=${fieldText(path, each)}`]);
+    const run = setPathsFittingLease(scenario, [`${path}=${fieldText(path, each)}`]);
     if (!run.ok || !path.includes('.sink.')) return run.ok;
     // A sink accepts a value beyond its bounds and clamps it, so check that the value took effect.
     return fieldsOf(run.value).some((field) => field.path === path && field.value === each);
@@ -176,7 +179,7 @@ export function withPathHint(scenario: ScenarioDoc, assignments: readonly string
  */
 export function likelyField({ commands }: ScenarioDoc, fields: readonly Field[]): Field {
   const failure = commands.findLast((each) => each.do === 'kill' || each.do === 'pause');
-  const timeout = failure && (isOfCapture(failure) ? '.sessionTtlUs' : '.electionTicks');
+  const timeout = failure && (isCaptureFaultOrRepair(failure) ? '.sessionTtlUs' : '.electionTicks');
   const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.crossAzUs']
     .flat()
     .flatMap((name) => fields.filter(({ path }) => path.endsWith(name)));

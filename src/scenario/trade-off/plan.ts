@@ -4,11 +4,11 @@ import { samePlain } from '../../base/same.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseSize } from '../../model/size.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
-import type { FigurePair, PointLine } from '../../model/trade-off.ts';
+import type { FigurePair, CurveKind } from '../../model/trade-off.ts';
 import type { PointNote } from '../../model/words/point.ts';
-import { isOfCapture } from '../document/baselines.ts';
-import { inOrder, isNotIn } from '../document/commands.ts';
-import { batchEndOf, isContinuation } from '../document/continuation.ts';
+import { isCaptureFaultOrRepair } from '../document/baselines.ts';
+import { sortCommands, isNotIn } from '../document/commands.ts';
+import { headlessEndOf, isContinuation } from '../document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { filterWarnings } from '../document/filters.ts';
 import { setPaths } from '../document/set.ts';
@@ -18,7 +18,7 @@ import { baselineOf, designOf } from '../library/design-of.ts';
 import { DESIGNS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
 import { dialOf, DIALS, type Dial, type DialId } from './dials.ts';
-import { setWithLease, withPathHint } from './fields.ts';
+import { setPathsFittingLease, withPathHint } from './fields.ts';
 import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
 import { isTestWrite } from '../document/test-write.ts';
 
@@ -45,7 +45,7 @@ export interface VaryPlan {
 
 export interface PlannedPoint {
   readonly value: string;
-  readonly line: PointLine;
+  readonly line: CurveKind;
   /** One of the plan's `runs`. */
   readonly run: ScenarioDoc;
   /** The index of the point's streaming cluster; 0 without any. */
@@ -76,7 +76,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   const dial: Dial | null = id && DIALS[id];
   const figures =
     request.figures === undefined
-      ? ok(dial?.figures ?? usualFigures(scenario))
+      ? ok(dial?.figures ?? defaultFigures(scenario))
       : readFigures(request.figures);
   if (!figures.ok) return figures;
   const varied = dial === null ? overLists(scenario, request.over) : overDial(scenario, dial);
@@ -86,13 +86,13 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   const runs: ScenarioDoc[] = [];
   const points: PlannedPoint[] = [];
   for (const [i, each] of varied.value.runs.entries()) {
-    const own = { ...each, untilUs: request.until ?? batchEndOf(each, null) };
+    const own = { ...each, untilUs: request.until ?? headlessEndOf(each, null) };
     const isClick = clickTest(scenario, clicks, own);
     const others =
       against === 'flags' ? withFlags(own, request.against ?? '') : ok(othersOf(against, own, dial, isClick));
     if (!others.ok) return others;
     for (const [line, made] of Object.entries({ own, ...others.value }) as [
-      PointLine,
+      CurveKind,
       ScenarioDoc | null | undefined,
     ][]) {
       if (!made) continue;
@@ -166,7 +166,7 @@ function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dia
   if (!varied.ok) return varied;
   return ok({
     ...varied.value,
-    runs: varied.value.runs.map((run) => ({ ...run, commands: inOrder([...run.commands, ...added]) })),
+    runs: varied.value.runs.map((run) => ({ ...run, commands: sortCommands([...run.commands, ...added]) })),
   });
 }
 
@@ -181,7 +181,7 @@ function withValues(
   for (const [i, value] of values.entries()) {
     const assignments = lists.map((list) => `${list.path}=${list.values[i]}`);
     const plain = setPaths(scenario, assignments);
-    const run = plain.ok ? plain : setWithLease(scenario, assignments);
+    const run = plain.ok ? plain : setPathsFittingLease(scenario, assignments);
     shortensLease ||= !plain.ok;
     if (!run.ok) return fail(`--over ${assignments[0]}: ${withPathHint(scenario, assignments, run.error)}`);
     const earlier = values.slice(0, i).find((other, j) => other === value || samePlain(runs[j], run.value));
@@ -266,11 +266,11 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
 }
 
 /** Returns the two metrics to plot by default: those of the run's design, or else those that its last failure affects. */
-export function usualFigures(scenario: ScenarioDoc): FigurePair {
+export function defaultFigures(scenario: ScenarioDoc): FigurePair {
   const design = designOf(scenario);
   const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
   const second = scenario.cluster.changefeeds.length > 0 ? 'medianLagMs' : 'crossZoneBytes';
-  if (design === 'ticdc' || (failure !== undefined && isOfCapture(failure)))
+  if (design === 'ticdc' || (failure !== undefined && isCaptureFaultOrRepair(failure)))
     return ['worstLagMs', 'writeP50Ms'];
   if (design !== null) return DIALS[DESIGNS[design].stories[0]].figures;
   return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];

@@ -1,12 +1,12 @@
 import { must } from '../../base/assert.ts';
 import {
   PLOTTED_IDS,
-  type PointAnswer,
-  type PointLine,
+  type PointResults,
+  type CurveKind,
   type PointReason,
   type PointResult,
 } from '../../model/trade-off.ts';
-import { momentForEnd } from '../document/continuation.ts';
+import { linkTimeForEnd } from '../document/continuation.ts';
 import { rawDelaysOf } from '../document/raw-delays.ts';
 import { runAddress, writeAddress } from '../link/address.ts';
 import { NO_VIEWPOINT } from '../link/viewpoint.ts';
@@ -24,20 +24,16 @@ export interface VaryReport {
 
 export interface VaryPoint extends Omit<PointResult, 'why'> {
   readonly value: string;
-  readonly line: PointLine;
+  readonly line: CurveKind;
   readonly why: string | null;
   /** The link to the point's run; null if the document is too large for a link. */
   readonly link: string | null;
 }
 
 /** The results of a plan's runs, in their order; an entry is null until its run has finished. */
-export type PointAnswers = readonly (PointAnswer | null)[];
+export type PlanResults = readonly (PointResults | null)[];
 
-export function resultOfPoint(
-  plan: VaryPlan,
-  answers: PointAnswers,
-  point: PlannedPoint,
-): PointResult | null {
+export function resultOfPoint(plan: VaryPlan, answers: PlanResults, point: PlannedPoint): PointResult | null {
   const answer = answers[plan.runs.indexOf(point.run)];
   const result = answer?.[point.stream] ?? answer?.[0] ?? null;
   return result !== null && skipsDefault(plan, point)
@@ -63,7 +59,7 @@ function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolea
 /** Builds the report of a trade-off. Its links begin with `base`. */
 export async function varyReport(
   plan: VaryPlan,
-  answers: PointAnswers,
+  answers: PlanResults,
   base: string,
   inWords: (why: PointReason) => string,
 ): Promise<VaryReport> {
@@ -73,7 +69,7 @@ export async function varyReport(
       resultOfPoint(plan, answers, point),
       'the result of a point',
     );
-    const link = await writeAddress(runAddress(run, { ...NO_VIEWPOINT, at: momentForEnd(run), clicks }));
+    const link = await writeAddress(runAddress(run, { ...NO_VIEWPOINT, at: linkTimeForEnd(run), clicks }));
     return {
       value,
       line,

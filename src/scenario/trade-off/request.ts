@@ -1,10 +1,10 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
-import { PLOTTED, PLOTTED_IDS, type FigurePair, type PlottedId } from '../../model/trade-off.ts';
+import { PLOTTED_FIGURES, PLOTTED_IDS, type FigurePair, type PlottedId } from '../../model/trade-off.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
-import { shellWord, splitWords } from '../document/variant.ts';
+import { shellQuote, splitWords } from '../document/variant.ts';
 import { didYouMean } from '../nearest.ts';
 import { fieldText, isTime } from './fields.ts';
 
@@ -48,7 +48,8 @@ export function parseVary(text: string): Result<VaryRequest> {
 }
 
 export function formatVary({ over, against, figures, until }: VaryRequest): string {
-  const flag = (name: string, value?: string) => (value === undefined ? [] : [`${name} ${shellWord(value)}`]);
+  const flag = (name: string, value?: string) =>
+    value === undefined ? [] : [`${name} ${shellQuote(value)}`];
   return [
     ...over.flatMap((list) => flag('--over', list)),
     ...flag('--against', against),
@@ -109,7 +110,7 @@ function splitValues(text: string): string[] {
 
 export function readFigures(text: string): Result<FigurePair> {
   const names = text.split(',').map((name) => name.trim());
-  const unknown = names.find((name) => !Object.hasOwn(PLOTTED, name));
+  const unknown = names.find((name) => !Object.hasOwn(PLOTTED_FIGURES, name));
   if (unknown !== undefined)
     return fail(
       `--figures: no figure ${JSON.stringify(unknown)}${didYouMean(unknown, PLOTTED_IDS) || `; there are ${PLOTTED_IDS.join(', ')}`}`,

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { flag, name, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { flag, name, withDefault, percent, section, time, whole } from '../document/schema-parts.ts';
 import { threads } from './parts.ts';
 
 /** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
@@ -56,16 +56,16 @@ export const DEFAULT_APPEND = {
 export const appendSchema = section({
   kind: v.literal('append'),
   id: name,
-  threads: or(threads, DEFAULT_APPEND.threads),
-  lists: or(whole(1, 1_000), DEFAULT_APPEND.lists),
+  threads: withDefault(threads, DEFAULT_APPEND.threads),
+  lists: withDefault(whole(1, 1_000), DEFAULT_APPEND.lists),
   // At most ten steps, because an appended element ends with its step's number as one digit.
-  steps: or(whole(1, 10), DEFAULT_APPEND.steps),
-  appendPercent: or(percent, DEFAULT_APPEND.appendPercent),
-  rotateAfter: or(whole(10, 1_000), DEFAULT_APPEND.rotateAfter),
-  startAtUs: or(time(), DEFAULT_APPEND.startAtUs),
-  endAtUs: or(time(), DEFAULT_APPEND.endAtUs),
-  thinkUs: or(time(), DEFAULT_APPEND.thinkUs),
-  lockTtlMs: or(whole(1, 120_000), DEFAULT_APPEND.lockTtlMs),
-  asyncCommit: or(flag, DEFAULT_APPEND.asyncCommit),
-  onePc: or(flag, DEFAULT_APPEND.onePc),
+  steps: withDefault(whole(1, 10), DEFAULT_APPEND.steps),
+  appendPercent: withDefault(percent, DEFAULT_APPEND.appendPercent),
+  rotateAfter: withDefault(whole(10, 1_000), DEFAULT_APPEND.rotateAfter),
+  startAtUs: withDefault(time(), DEFAULT_APPEND.startAtUs),
+  endAtUs: withDefault(time(), DEFAULT_APPEND.endAtUs),
+  thinkUs: withDefault(time(), DEFAULT_APPEND.thinkUs),
+  lockTtlMs: withDefault(whole(1, 120_000), DEFAULT_APPEND.lockTtlMs),
+  asyncCommit: withDefault(flag, DEFAULT_APPEND.asyncCommit),
+  onePc: withDefault(flag, DEFAULT_APPEND.onePc),
 });

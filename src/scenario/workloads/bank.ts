@@ -3,9 +3,9 @@ import type { ClusterName } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { TXN_MODES } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
-import { flag, name, oneOf, or, percent, section, time, whole } from '../document/schema-parts.ts';
+import { flag, name, oneOf, withDefault, percent, section, time, whole } from '../document/schema-parts.ts';
 import { endProblem, threads, valueBytes } from './parts.ts';
-import type { Problem } from './parts.ts';
+import type { WorkloadProblem } from './parts.ts';
 
 /**
  * Transactions that move money between accounts, which are records of one table (`t1_r0`, `t1_r1`, …), and others that add all
@@ -74,23 +74,23 @@ const BALANCE_MAX = 1_000_000_000;
 export const bankSchema = section({
   kind: v.literal('bank'),
   id: name,
-  threads: or(threads, DEFAULT_BANK.threads),
-  accounts: or(whole(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
+  threads: withDefault(threads, DEFAULT_BANK.threads),
+  accounts: withDefault(whole(2, ACCOUNTS_MAX), DEFAULT_BANK.accounts),
   firstAccount: v.exactOptional(whole(0, FIRST_ACCOUNT_MAX)),
   cluster: v.exactOptional(oneOf(['upstream', 'recovery'])),
-  balance: or(whole(0, BALANCE_MAX), DEFAULT_BANK.balance),
-  startAtUs: or(time(), DEFAULT_BANK.startAtUs),
-  endAtUs: or(time(), DEFAULT_BANK.endAtUs),
-  thinkUs: or(time(), DEFAULT_BANK.thinkUs),
-  sumPercent: or(percent, DEFAULT_BANK.sumPercent),
-  lockTtlMs: or(whole(1, 120_000), DEFAULT_BANK.lockTtlMs),
-  asyncCommit: or(flag, DEFAULT_BANK.asyncCommit),
-  onePc: or(flag, DEFAULT_BANK.onePc),
-  mode: or(oneOf(TXN_MODES), DEFAULT_BANK.mode),
-  keepAlive: or(flag, DEFAULT_BANK.keepAlive),
-  noteBytes: or(valueBytes, DEFAULT_BANK.noteBytes),
+  balance: withDefault(whole(0, BALANCE_MAX), DEFAULT_BANK.balance),
+  startAtUs: withDefault(time(), DEFAULT_BANK.startAtUs),
+  endAtUs: withDefault(time(), DEFAULT_BANK.endAtUs),
+  thinkUs: withDefault(time(), DEFAULT_BANK.thinkUs),
+  sumPercent: withDefault(percent, DEFAULT_BANK.sumPercent),
+  lockTtlMs: withDefault(whole(1, 120_000), DEFAULT_BANK.lockTtlMs),
+  asyncCommit: withDefault(flag, DEFAULT_BANK.asyncCommit),
+  onePc: withDefault(flag, DEFAULT_BANK.onePc),
+  mode: withDefault(oneOf(TXN_MODES), DEFAULT_BANK.mode),
+  keepAlive: withDefault(flag, DEFAULT_BANK.keepAlive),
+  noteBytes: withDefault(valueBytes, DEFAULT_BANK.noteBytes),
 });
 
-export function bankProblem(spec: BankWorkload): Problem | null {
+export function bankProblem(spec: BankWorkload): WorkloadProblem | null {
   return endProblem(spec);
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, name, or, section, time } from '../document/schema-parts.ts';
+import { flag, name, withDefault, section, time } from '../document/schema-parts.ts';
 import { keys, threads, valueBytes } from './parts.ts';
 
 /**
@@ -41,11 +41,11 @@ export const DEFAULT_COUNTER = {
 export const counterSchema = section({
   kind: v.literal('counter'),
   id: name,
-  threads: or(threads, DEFAULT_COUNTER.threads),
-  keys: or(keys, DEFAULT_COUNTER.keys),
-  startAtUs: or(time(), DEFAULT_COUNTER.startAtUs),
-  thinkUs: or(time(), DEFAULT_COUNTER.thinkUs),
-  pauseBetweenUs: or(time(), DEFAULT_COUNTER.pauseBetweenUs),
-  readBack: or(flag, DEFAULT_COUNTER.readBack),
-  valueBytes: or(valueBytes, DEFAULT_COUNTER.valueBytes),
+  threads: withDefault(threads, DEFAULT_COUNTER.threads),
+  keys: withDefault(keys, DEFAULT_COUNTER.keys),
+  startAtUs: withDefault(time(), DEFAULT_COUNTER.startAtUs),
+  thinkUs: withDefault(time(), DEFAULT_COUNTER.thinkUs),
+  pauseBetweenUs: withDefault(time(), DEFAULT_COUNTER.pauseBetweenUs),
+  readBack: withDefault(flag, DEFAULT_COUNTER.readBack),
+  valueBytes: withDefault(valueBytes, DEFAULT_COUNTER.valueBytes),
 });

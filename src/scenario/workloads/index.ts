@@ -19,7 +19,7 @@ import type { ReadsWorkload } from './reads.ts';
 import { DEFAULT_YCSB, ycsbProblem, ycsbSchema } from './ycsb.ts';
 import type { YcsbWorkload } from './ycsb.ts';
 import { endProblem } from './parts.ts';
-import type { Problem } from './parts.ts';
+import type { WorkloadProblem } from './parts.ts';
 
 /**
  * The kinds of workload that a document may name. Each has its own file, and a line in each list here. The simulated client implements
@@ -54,7 +54,7 @@ interface KindRow {
   readonly defaults: object;
   /** The number of keys that the workload writes, in all threads together. */
   readonly keys: number;
-  readonly problem: Problem | null;
+  readonly problem: WorkloadProblem | null;
 }
 
 function row(spec: WorkloadSpec): KindRow {
@@ -104,6 +104,6 @@ export function workloadKeys(spec: WorkloadSpec): number {
   return row(spec).keys;
 }
 
-export function workloadProblem(spec: WorkloadSpec, scenario: ScenarioDoc): Problem | null {
+export function workloadProblem(spec: WorkloadSpec, scenario: ScenarioDoc): WorkloadProblem | null {
   return spec.kind === 'reads' ? readsProblem(spec, scenario) : row(spec).problem;
 }

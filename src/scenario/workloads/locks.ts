@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, or, section, time, whole } from '../document/schema-parts.ts';
+import { name, withDefault, section, time, whole } from '../document/schema-parts.ts';
 import { threads } from './parts.ts';
 
 /** Threads that take and give up locks by compare-and-swap, all in atomic mode. */
@@ -32,9 +32,9 @@ export const DEFAULT_LOCKS = {
 export const locksSchema = section({
   kind: v.literal('locks'),
   id: name,
-  threads: or(threads, DEFAULT_LOCKS.threads),
-  locks: or(whole(1, 1_000), DEFAULT_LOCKS.locks),
-  startAtUs: or(time(), DEFAULT_LOCKS.startAtUs),
-  endAtUs: or(time(), DEFAULT_LOCKS.endAtUs),
-  thinkUs: or(time(), DEFAULT_LOCKS.thinkUs),
+  threads: withDefault(threads, DEFAULT_LOCKS.threads),
+  locks: withDefault(whole(1, 1_000), DEFAULT_LOCKS.locks),
+  startAtUs: withDefault(time(), DEFAULT_LOCKS.startAtUs),
+  endAtUs: withDefault(time(), DEFAULT_LOCKS.endAtUs),
+  thinkUs: withDefault(time(), DEFAULT_LOCKS.thinkUs),
 });

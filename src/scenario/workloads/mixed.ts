@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { name, or, percent, section, time } from '../document/schema-parts.ts';
+import { name, withDefault, percent, section, time } from '../document/schema-parts.ts';
 import { endProblem, keys, threads, valueBytes } from './parts.ts';
-import type { Problem } from './parts.ts';
+import type { WorkloadProblem } from './parts.ts';
 
 /** Raw puts, gets and deletes that arrive at random, in an open loop. */
 export interface MixedWorkload {
@@ -42,17 +42,17 @@ export const DEFAULT_MIXED = {
 export const mixedSchema = section({
   kind: v.literal('mixed'),
   id: name,
-  threads: or(threads, DEFAULT_MIXED.threads),
-  keys: or(keys, DEFAULT_MIXED.keys),
-  startAtUs: or(time(), DEFAULT_MIXED.startAtUs),
-  endAtUs: or(time(), DEFAULT_MIXED.endAtUs),
-  thinkUs: or(time(), DEFAULT_MIXED.thinkUs),
-  readPercent: or(percent, DEFAULT_MIXED.readPercent),
-  deletePercent: or(percent, DEFAULT_MIXED.deletePercent),
-  valueBytes: or(valueBytes, DEFAULT_MIXED.valueBytes),
+  threads: withDefault(threads, DEFAULT_MIXED.threads),
+  keys: withDefault(keys, DEFAULT_MIXED.keys),
+  startAtUs: withDefault(time(), DEFAULT_MIXED.startAtUs),
+  endAtUs: withDefault(time(), DEFAULT_MIXED.endAtUs),
+  thinkUs: withDefault(time(), DEFAULT_MIXED.thinkUs),
+  readPercent: withDefault(percent, DEFAULT_MIXED.readPercent),
+  deletePercent: withDefault(percent, DEFAULT_MIXED.deletePercent),
+  valueBytes: withDefault(valueBytes, DEFAULT_MIXED.valueBytes),
 });
 
-export function mixedProblem(spec: MixedWorkload): Problem | null {
+export function mixedProblem(spec: MixedWorkload): WorkloadProblem | null {
   if (spec.readPercent + spec.deletePercent > 100) {
     return {
       field: 'deletePercent',

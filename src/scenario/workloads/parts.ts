@@ -7,13 +7,16 @@ export const keys = whole(1, LIMITS.keys);
 export const valueBytes = whole(0, LIMITS.valueBytes);
 
 /** A validation error that a workload's schema cannot find: the field, what was expected, and its actual value. */
-export interface Problem {
+export interface WorkloadProblem {
   readonly field: string;
   readonly expected: string;
   readonly got: unknown;
 }
 
-export function endProblem(spec: { readonly startAtUs: number; readonly endAtUs: number }): Problem | null {
+export function endProblem(spec: {
+  readonly startAtUs: number;
+  readonly endAtUs: number;
+}): WorkloadProblem | null {
   if (spec.endAtUs === 0 || spec.endAtUs >= spec.startAtUs) return null;
   return {
     field: 'endAtUs',

@@ -5,11 +5,11 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import type { ReadPolicy } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { flag, name, oneOf, or, section, time, whole } from '../document/schema-parts.ts';
+import { flag, name, oneOf, withDefault, section, time, whole } from '../document/schema-parts.ts';
 import { labelsSchema } from '../document/schema-placement.ts';
 import { ACCOUNTS_MAX } from './bank.ts';
 import { endProblem, threads } from './parts.ts';
-import type { Problem } from './parts.ts';
+import type { WorkloadProblem } from './parts.ts';
 import { accountsOf, firstBank } from './traits.ts';
 
 /** Reads accounts of the first `bank` workload, from a client process of its own (docs/protocols/reads.md). */
@@ -53,20 +53,20 @@ export const readsSchema = section({
   kind: v.literal('reads'),
   id: name,
   az: v.exactOptional(name),
-  replicaRead: or(oneOf(REPLICA_READS), DEFAULT_READS.replicaRead),
+  replicaRead: withDefault(oneOf(REPLICA_READS), DEFAULT_READS.replicaRead),
   labels: v.exactOptional(labelsSchema),
-  stalenessUs: or(time(), DEFAULT_READS.stalenessUs),
-  bounded: or(flag, DEFAULT_READS.bounded),
-  keys: or(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
+  stalenessUs: withDefault(time(), DEFAULT_READS.stalenessUs),
+  bounded: withDefault(flag, DEFAULT_READS.bounded),
+  keys: withDefault(whole(0, ACCOUNTS_MAX), DEFAULT_READS.keys),
   firstAccount: v.exactOptional(whole(0, 2 * ACCOUNTS_MAX)),
   accounts: v.exactOptional(whole(1, ACCOUNTS_MAX)),
-  threads: or(threads, DEFAULT_READS.threads),
-  startAtUs: or(time(), DEFAULT_READS.startAtUs),
-  endAtUs: or(time(), DEFAULT_READS.endAtUs),
-  thinkUs: or(time(), DEFAULT_READS.thinkUs),
+  threads: withDefault(threads, DEFAULT_READS.threads),
+  startAtUs: withDefault(time(), DEFAULT_READS.startAtUs),
+  endAtUs: withDefault(time(), DEFAULT_READS.endAtUs),
+  thinkUs: withDefault(time(), DEFAULT_READS.thinkUs),
 });
 
-export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): Problem | null {
+export function readsProblem(spec: ReadsWorkload, scenario: ScenarioDoc): WorkloadProblem | null {
   const bank = firstBank(scenario);
   if (bank === undefined) return { field: 'kind', expected: 'a bank workload to read from', got: spec.kind };
   const zones = scenario.cluster.azs.map(({ id }) => id);

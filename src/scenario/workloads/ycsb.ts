@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { LIMITS } from '../document/limits.ts';
-import { name, oneOf, or, section, time, whole } from '../document/schema-parts.ts';
+import { name, oneOf, withDefault, section, time, whole } from '../document/schema-parts.ts';
 import { endProblem, threads } from './parts.ts';
-import type { Problem } from './parts.ts';
+import type { WorkloadProblem } from './parts.ts';
 
 /** YCSB's core workloads A, B, C, D and F over one table of records. */
 export interface YcsbWorkload {
@@ -55,19 +55,19 @@ export const DEFAULT_YCSB = {
 export const ycsbSchema = section({
   kind: v.literal('ycsb'),
   id: name,
-  mix: or(oneOf(['a', 'b', 'c', 'd', 'f']), DEFAULT_YCSB.mix),
-  threads: or(threads, DEFAULT_YCSB.threads),
-  records: or(whole(1, LIMITS.keys), DEFAULT_YCSB.records),
-  fields: or(whole(1, 100), DEFAULT_YCSB.fields),
-  fieldBytes: or(whole(1, 10_000), DEFAULT_YCSB.fieldBytes),
-  startAtUs: or(time(), DEFAULT_YCSB.startAtUs),
-  operations: or(whole(0, 1_000_000_000), DEFAULT_YCSB.operations),
-  endAtUs: or(time(), DEFAULT_YCSB.endAtUs),
-  targetOpsPerS: or(whole(0, 1_000_000), DEFAULT_YCSB.targetOpsPerS),
-  arrivals: or(oneOf(['even', 'random']), DEFAULT_YCSB.arrivals),
+  mix: withDefault(oneOf(['a', 'b', 'c', 'd', 'f']), DEFAULT_YCSB.mix),
+  threads: withDefault(threads, DEFAULT_YCSB.threads),
+  records: withDefault(whole(1, LIMITS.keys), DEFAULT_YCSB.records),
+  fields: withDefault(whole(1, 100), DEFAULT_YCSB.fields),
+  fieldBytes: withDefault(whole(1, 10_000), DEFAULT_YCSB.fieldBytes),
+  startAtUs: withDefault(time(), DEFAULT_YCSB.startAtUs),
+  operations: withDefault(whole(0, 1_000_000_000), DEFAULT_YCSB.operations),
+  endAtUs: withDefault(time(), DEFAULT_YCSB.endAtUs),
+  targetOpsPerS: withDefault(whole(0, 1_000_000), DEFAULT_YCSB.targetOpsPerS),
+  arrivals: withDefault(oneOf(['even', 'random']), DEFAULT_YCSB.arrivals),
 });
 
-export function ycsbProblem(spec: YcsbWorkload): Problem | null {
+export function ycsbProblem(spec: YcsbWorkload): WorkloadProblem | null {
   if (spec.arrivals === 'random' && spec.targetOpsPerS === 0) {
     return { field: 'targetOpsPerS', expected: 'a rate for random arrivals', got: 0 };
   }

@@ -1,12 +1,12 @@
 import { unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
-import { carriedJob } from '../../model/catalogue.ts';
+import { changefeedDdlFields } from '../../model/catalogue.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TargetPart } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
-import { refuse } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/refusal.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
 import type {
   BrokerMessage,
@@ -55,7 +55,7 @@ export class BrokerActor implements Actor {
     const request = message as BrokerMessage;
     switch (request.kind) {
       case 'mq.produce': {
-        const error = refuse('broker', writeOf(request), ctx);
+        const error = injectedWriteError('broker', writeOf(request), ctx);
         const work: Append = { kind: 'mq.append', from, request };
         if (error === null) ctx.write(work, request.bytes);
         else {
@@ -105,7 +105,12 @@ export class BrokerActor implements Actor {
       : request.batches;
     for (const batch of batches) this.append(logs, batch, request, ctx);
     if (ddl !== undefined)
-      ctx.trace({ kind: 'ddl.applied', ...carriedJob(changefeed, ddl.job), process: ctx.self, error: null });
+      ctx.trace({
+        kind: 'ddl.applied',
+        ...changefeedDdlFields(changefeed, ddl.job),
+        process: ctx.self,
+        error: null,
+      });
     ctx.send(from, response);
   }
 

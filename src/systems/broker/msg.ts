@@ -1,4 +1,4 @@
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -45,7 +45,7 @@ export interface Produce extends Message {
   readonly partitionsGiven: boolean;
   readonly batches: readonly PartitionRecords[];
   /** Its one record is this schema change, for partition 0 or for all. */
-  readonly ddl?: { readonly job: DoneJob; readonly everywhere: boolean };
+  readonly ddl?: { readonly job: CommittedDdlJob; readonly everywhere: boolean };
 }
 
 export interface ProduceResponse extends Message {

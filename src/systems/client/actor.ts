@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { Sketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/sketch.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig, RuleSet, TxnConfig } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
@@ -11,7 +11,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { OpenTxn } from '../../model/txn.ts';
-import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
@@ -69,7 +69,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private sweeping = false;
   private oneOff = { issued: 0, acked: 0, failed: 0, unknown: 0 };
   /** How long operations had waited when they were given up. */
-  private givenUp = new Sketch();
+  private givenUp = new QuantileSketch();
 
   constructor(options: ClientOptions, run = 0, nextRequest = 1) {
     this.options = options;
@@ -196,7 +196,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /** How long those waited that were given up, and those that still wait. */
-  unanswered(monotonicUs: number): Sketch {
+  unanswered(monotonicUs: number): QuantileSketch {
     const waits = this.givenUp.clone();
     for (const { invokedAtUs } of this.slots.busy()) waits.add(monotonicUs - invokedAtUs);
     return waits;

@@ -1,4 +1,4 @@
-import { nameOfJob, stepsOf } from '../../model/catalogue.ts';
+import { nameOfJob, singleTableJobs } from '../../model/catalogue.ts';
 import type { DdlJob } from '../../model/catalogue.ts';
 import { jobKey } from '../../model/record-key.ts';
 import type { Context } from '../../sim/actor.ts';
@@ -77,7 +77,9 @@ function collide(a: DdlJob, b: DdlJob): boolean {
 }
 
 function namesOf(job: DdlJob): readonly string[] {
-  return stepsOf(job).flatMap(({ before, after }) => [before, after].flatMap((table) => table?.name ?? []));
+  return singleTableJobs(job).flatMap(({ before, after }) =>
+    [before, after].flatMap((table) => table?.name ?? []),
+  );
 }
 
 function named(job: DdlJob) {

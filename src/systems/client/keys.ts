@@ -1,4 +1,4 @@
-import { padded } from '../../model/value.ts';
+import { paddedValue } from '../../model/value.ts';
 
 const LETTERS = 26;
 const LOWER_A = 97;
@@ -20,7 +20,7 @@ export function keyOf(thread: number, i: number): string {
 
 /** The `n`-th value of `key`: `hc-t017k0042=2`, padded with dots to `bytes`. No two versions of a key are alike. */
 export function valueOf(key: string, n: number, bytes: number): string {
-  return padded(`${key}=${n}`, bytes);
+  return paddedValue(`${key}=${n}`, bytes);
 }
 
 /** Values of a thread are numbered from here in each run of the client process. */

@@ -3,7 +3,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { WriteOp } from '../../model/request.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Answer as Answered, Failure } from '../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, Failure } from '../../model/words/clients.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import type { Ending } from '../tikv-client/txn/host.ts';

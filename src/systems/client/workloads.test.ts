@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { NoTimestamp } from '../../model/words/servers.ts';
+import type { NoTimestampReason } from '../../model/words/servers.ts';
 import type { TsoRequest } from '../pd/msg.ts';
 import type { RawWrite } from '../tikv/msg.ts';
 import { keyOf, valueOf } from './keys.ts';
@@ -75,7 +75,7 @@ describe('a counter workload', () => {
     b.pd();
     for (const ts of [1, 2]) b.ack(1, b.at(1)[0] as RawWrite, ts);
     const tso = (): TsoRequest => b.ctx.takeSent('pd-1')[0] as TsoRequest;
-    const answer = (id: number, last: number, error: NoTimestamp | null): void =>
+    const answer = (id: number, last: number, error: NoTimestampReason | null): void =>
       b.client.receive(
         'pd-1',
         { kind: 'pd.tso-response', bytes: 1, ...{ id, last, count: 1, error } },

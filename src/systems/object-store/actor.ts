@@ -1,12 +1,12 @@
 import { must, unreachable } from '../../base/assert.ts';
 import { SharedLog } from '../../base/shared-log.ts';
-import { carriedJob } from '../../model/catalogue.ts';
+import { changefeedDdlFields } from '../../model/catalogue.ts';
 import type { TargetPart } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Actor, Context, Message, Work } from '../../sim/actor.ts';
-import { refuse } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/refusal.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
 const HEADER_BYTES = 200;
@@ -44,7 +44,8 @@ export class ObjectStoreActor implements Actor {
     switch (request.kind) {
       case 's3.put':
       case 's3.delete': {
-        const error = request.kind === 's3.put' ? refuse('object-store', writeOf(request), ctx) : null;
+        const error =
+          request.kind === 's3.put' ? injectedWriteError('object-store', writeOf(request), ctx) : null;
         const work: Change = { kind: 's3.change', from, request };
         if (error === null) ctx.write(work, request.bytes);
         else {
@@ -97,7 +98,7 @@ export class ObjectStoreActor implements Actor {
       if (request.ddl !== undefined)
         ctx.trace({
           kind: 'ddl.applied',
-          ...carriedJob(changefeed, request.ddl),
+          ...changefeedDdlFields(changefeed, request.ddl),
           process: ctx.self,
           error: null,
         });

@@ -1,4 +1,4 @@
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -17,7 +17,7 @@ export interface PutObject extends Message {
   /** The file promises that everything up to here has been written. */
   readonly upToTs?: Ts;
   /** The file is the definition that this schema change made. */
-  readonly ddl?: DoneJob;
+  readonly ddl?: CommittedDdlJob;
 }
 
 export interface GetObject extends Message {

@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
-import { PassingContext } from '../../sim/passing-context.ts';
+import { ForwardingContext } from '../../sim/passing-context.ts';
 import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
 import { must } from '../../base/assert.ts';
@@ -27,7 +27,7 @@ export interface LeaderPreference {
 const CHECK_PRIORITY: Timer = { kind: 'pd.check-priority' };
 
 /** The context of one part: what it sends to this process goes to the other part, without the network. */
-class PartContext extends PassingContext {
+class PartContext extends ForwardingContext {
   private readonly peer: Letter['for'];
   private readonly letters: Letter[];
 

@@ -18,7 +18,7 @@ import type {
 } from './msg.ts';
 import { GC_WORKER } from './gc-worker.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 
 const KEY_M = encodeRawKey('m');
 const PEERS: Peer[] = [1, 2, 3].map((store) => ({ id: store, storeId: store, role: 'voter' }));
@@ -91,10 +91,10 @@ class Bench extends PdBench {
   ended(): [string, string][] {
     const finished = this.ctx
       .tracedOf('pd.operator-finished')
-      .map((e): [string, string] => ['finished', put(e.says, english)]);
+      .map((e): [string, string] => ['finished', formatStatement(e.says, english)]);
     const cancelled = this.ctx
       .tracedOf('pd.operator-cancelled')
-      .map((e): [string, string] => ['cancelled', put(e.reason, english)]);
+      .map((e): [string, string] => ['cancelled', formatStatement(e.reason, english)]);
     return [...finished, ...cancelled];
   }
 }

@@ -3,7 +3,7 @@ import type { RuleSet } from '../../model/config.ts';
 import type { PdRow } from '../../model/frame.ts';
 import type { ClusterName, PeerId, ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
-import type { StepDown } from '../../model/words/servers.ts';
+import type { StepDownReason } from '../../model/words/servers.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import type { EtcdResponse } from '../etcd/msg.ts';
@@ -285,7 +285,7 @@ export class PdActor implements Actor {
     this.service.start(ctx);
   }
 
-  private whyNotLead(election: Election, ctx: Context): StepDown | null {
+  private whyNotLead(election: Election, ctx: Context): StepDownReason | null {
     const nowUs = ctx.monotonicUs();
     if (nowUs >= election.leaseUntilUs) return ['pd.lease-expired'];
     if (!election.mayLead) return ['pd.etcd-led-elsewhere'];
@@ -293,7 +293,7 @@ export class PdActor implements Actor {
     return election.failedToSave(nowUs, saveTimeoutUs) ? ['pd.window-not-saved'] : null;
   }
 
-  private stepDown(reason: StepDown, ctx: Context): void {
+  private stepDown(reason: StepDownReason, ctx: Context): void {
     if (!this.leads || this.election === null) return;
     const { process, cluster } = this.options;
     this.leads = false;

@@ -5,12 +5,12 @@ import type { RegionFit, Replica } from '../../model/placement/fit.ts';
 import { fitRegion, mayReplace } from '../../model/placement/fit.ts';
 import { isTiFlash } from '../../model/placement/labels.ts';
 import type { RuleList } from '../../model/placement/rules.ts';
-import { allowsLeader, replicasOf, rulesFor } from '../../model/placement/rules.ts';
+import { allowsLeader, replicaCountOf, rulesFor } from '../../model/placement/rules.ts';
 import type { Region } from '../../model/region.ts';
 import { peerOnStore, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import type { Order, Step } from './msg.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
 import type { Flow } from './region-flow.ts';
@@ -26,7 +26,7 @@ export interface Proposal {
 }
 
 /** What is to be done, or why nothing is. */
-export type Advice = Proposal | RestStatement;
+export type Advice = Proposal | PdIdleReason;
 
 export function isProposal(advice: Advice): advice is Proposal {
   return 'step' in advice;
@@ -140,7 +140,7 @@ export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
     if (state !== 'up') return 3;
     return leaving ? 2 : Number(pending);
   };
-  const sizes = members.length > replicasOf(rules) ? info.load().sizes : null;
+  const sizes = members.length > replicaCountOf(rules) ? info.load().sizes : null;
   const keepsRather = (a: Member, b: Member): number =>
     sizes === null
       ? 0

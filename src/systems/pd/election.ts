@@ -2,7 +2,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { RuleSet } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { StepDown } from '../../model/words/servers.ts';
+import type { StepDownReason } from '../../model/words/servers.ts';
 import type { Context, Timer } from '../../sim/actor.ts';
 import type { EtcdCompare, EtcdKeyValue, EtcdRequest, EtcdResponse } from '../etcd/msg.ts';
 import type { PdWork } from './disk.ts';
@@ -21,7 +21,7 @@ export type ElectionNews =
   /** It leads, and this is what its predecessors have saved. */
   | { readonly type: 'elected'; readonly saved: readonly PdWork[] }
   | { readonly type: 'saved'; readonly work: PdWork; readonly revision: number }
-  | { readonly type: 'lost'; readonly reason: StepDown };
+  | { readonly type: 'lost'; readonly reason: StepDownReason };
 
 export interface ElectionTimer extends Timer {
   readonly kind: 'pd.keep-alive' | 'pd.campaign' | 'pd.etcd-retry';

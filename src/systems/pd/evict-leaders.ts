@@ -1,6 +1,6 @@
 import type { StoreId } from '../../model/ids.ts';
 import { PRIORITY } from '../../model/operator-priority.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { canLead } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
@@ -56,7 +56,7 @@ export function slowStoreAfter(
   return { store: only.store, quickSinceUs: null };
 }
 
-export function whyNoSlowStore(info: ClusterInfo): RestStatement {
+export function whyNoSlowStore(info: ClusterInfo): PdIdleReason {
   const slow = info.stores.filter(({ leaving, slowScore }) => !leaving && slowScore >= SLOW_SCORE);
   return slow.length > 1 ? ['rest.several-slow-stores'] : ['rest.no-slow-store'];
 }

@@ -1,6 +1,6 @@
 import type { RegionId } from '../../model/ids.ts';
 import { peerOnStore } from '../../model/region.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import { balancers } from './balance.ts';
 import type { Advice } from './cluster-info.ts';
 import { isProposal, touchesLeaving } from './cluster-info.ts';
@@ -12,7 +12,7 @@ import { checkRules } from './rule-checker.ts';
 import type { Emptying } from './store-registry.ts';
 
 /** Who does nothing, and why. */
-export type Idle = readonly [scheduler: string, reason: RestStatement];
+export type Idle = readonly [scheduler: string, reason: PdIdleReason];
 
 /** Why each scheduler that is on does nothing now; those that would do something are left out. */
 export function idleSchedulers(picture: Picture, around: Around, nowUs: number): readonly Idle[] {
@@ -50,7 +50,7 @@ export function idleCheckers(
 
 /** An Offline store that is not getting emptier; `reason` is null where PD is trying. */
 export interface Stalled extends Emptying {
-  readonly reason: RestStatement | null;
+  readonly reason: PdIdleReason | null;
 }
 
 /** Those that have lost no replica for as long as a step of an operator may take, and those whose replicas no store can take. */
@@ -79,10 +79,10 @@ export function stalledStores(
  * Why the rule checker can do nothing more: for the stores that are leaving, or without any, for all Regions. Null if it has work under
  * way, has none at all, or only waits for a store limit.
  */
-export function obstacleOf(picture: Picture, around: Around, nowUs: number): RestStatement | null {
+export function obstacleOf(picture: Picture, around: Around, nowUs: number): PdIdleReason | null {
   const info = picture.info(around, nowUs);
   const leaving = info.regions.filter((row) => touchesLeaving(info, row));
-  let obstacle: RestStatement | null = null;
+  let obstacle: PdIdleReason | null = null;
   for (const row of leaving.length > 0 ? leaving : info.regions) {
     if (info.busy(row.region.id)) return null;
     const advice = checkRules(rowToCheck(row, around), info);

@@ -1,10 +1,10 @@
 import { decodeRawKey } from '../../model/key.ts';
 import { isSatisfied } from '../../model/placement/fit.ts';
-import { replicasOf, rulesFor } from '../../model/placement/rules.ts';
+import { replicaCountOf, rulesFor } from '../../model/placement/rules.ts';
 import { tableOfBoundary } from '../../model/record-key.ts';
 import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { sizeOf, stateOf } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
@@ -45,7 +45,7 @@ export function checkMerge(row: RegionRow, info: ClusterInfo): Advice {
   );
 }
 
-function whyNotMerge(row: RegionRow, info: ClusterInfo): RestStatement | null {
+function whyNotMerge(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { id } = row.region;
   const { maxMergeRegionBytes, maxMergeRegionKeys } = info.config;
   if (info.startedLeftUs > 0) return ['rest.pd-started', info.startedLeftUs];
@@ -59,7 +59,7 @@ function whyNotMerge(row: RegionRow, info: ClusterInfo): RestStatement | null {
 }
 
 /** Why `target` cannot take its neighbour `row`. */
-function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): RestStatement | null {
+function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { id, peers } = target.region;
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
   if (rulesFor(info.rules, target.region) !== rulesFor(info.rules, row.region))
@@ -77,7 +77,7 @@ function tableOf({ region }: RegionRow): string {
   return tableOfBoundary(decodeRawKey(region.startKey));
 }
 
-function whyUnfit(row: RegionRow, info: ClusterInfo): RestStatement | null {
+function whyUnfit(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { region } = row;
   if (info.busy(region.id)) return ['rest.busy', region.id];
   if (isJoint(region)) return ['rest.joint-state', region.id];
@@ -85,7 +85,7 @@ function whyUnfit(row: RegionRow, info: ClusterInfo): RestStatement | null {
   if (row.pending.length > 0 || region.peers.some(({ storeId }) => stateOf(info, storeId) !== 'up'))
     return ['rest.unhealthy', region.id];
   const rules = rulesFor(info.rules, region);
-  const wanted = replicasOf(rules);
+  const wanted = replicaCountOf(rules);
   if (rules.length > 0 && region.peers.length !== wanted)
     return ['rest.replicas', region.id, region.peers.length, wanted];
   if (!isSatisfied(info.fit(row))) return ['rest.rules-unmet', region.id];
@@ -94,7 +94,7 @@ function whyUnfit(row: RegionRow, info: ClusterInfo): RestStatement | null {
 }
 
 /** What would be split again must not leave a part that is merged again. */
-function whyTooLarge(row: RegionRow, target: RegionRow, info: ClusterInfo): RestStatement | null {
+function whyTooLarge(row: RegionRow, target: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { splitMib, config } = info;
   const maxMib = Math.floor((splitMib * 3) / 2);
   const { id } = target.region;

@@ -5,7 +5,7 @@ import type { DiskSpec } from '../../model/placement/store-spec.ts';
 import type { Region, RegionEpoch } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { StepFailure } from '../../model/words/operators.ts';
-import type { NoTimestamp } from '../../model/words/servers.ts';
+import type { NoTimestampReason } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { RecoveryMessage } from './recovery-msg.ts';
 
@@ -31,7 +31,7 @@ export interface TsoResponse extends Message {
   readonly last: Ts;
   readonly count: number;
   /** Why nothing was granted; null when it was. */
-  readonly error: NoTimestamp | null;
+  readonly error: NoTimestampReason | null;
 }
 
 /** Sent by a Region's leader on change and every `regionHeartbeatUs`. */

@@ -1,7 +1,7 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
 import type { StoreId } from '../../model/ids.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import type { Context } from '../../sim/actor.ts';
 import { balancers } from './balance.ts';
 import type { Advice, ClusterInfo, Proposal } from './cluster-info.ts';
@@ -203,7 +203,7 @@ export class Patrol {
   }
 
   /** Says it where it is another reason than before: rounds are many. */
-  private rest(scheduler: string, reason: RestStatement, ctx: Context): void {
+  private rest(scheduler: string, reason: PdIdleReason, ctx: Context): void {
     if (reason[0] === 'rest.busy' || this.rests.get(scheduler) === reason[0]) return;
     this.rests.set(scheduler, reason[0]);
     ctx.trace({ kind: 'pd.resting', pd: ctx.self, scheduler, reason });

@@ -1,10 +1,10 @@
 import type { Context, Work } from '../../sim/actor.ts';
-import { PassingContext } from '../../sim/passing-context.ts';
+import { ForwardingContext } from '../../sim/passing-context.ts';
 import type { PdWork } from './disk.ts';
 import type { Election } from './election.ts';
 
 /** The context of a member that is elected: what would be written to its disk is saved in etcd. */
-export class SavingContext extends PassingContext {
+export class SavingContext extends ForwardingContext {
   private readonly election: Election;
 
   constructor(ctx: Context, election: Election) {

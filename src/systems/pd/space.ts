@@ -1,6 +1,6 @@
 import type { PdConfig } from '../../model/config.ts';
 import { regionScore } from '../../model/placement/score.ts';
-import { diskWith } from '../../model/placement/store-spec.ts';
+import { diskUsageOf } from '../../model/placement/store-spec.ts';
 import type { StoreRecord } from './disk.ts';
 
 /** How full a store is to PD. One without a disk in the document is as full as its replicas are large, and never runs out of space. */
@@ -22,7 +22,7 @@ export function scoreOf(
     lowSpaceRatio: config.lowSpacePermille / PERMILLE,
     highSpaceRatio: config.highSpacePermille / PERMILLE,
   };
-  const scored = { regionMib, weight, disk: disk === undefined ? null : diskWith(disk, regionMib) };
+  const scored = { regionMib, weight, disk: disk === undefined ? null : diskUsageOf(disk, regionMib) };
   return regionScore(scored, settings, deltaMib);
 }
 
@@ -34,7 +34,7 @@ export function isLowOnSpace(
   config: PdConfig,
 ): boolean {
   if (disk === undefined) return false;
-  const { availableMib, capacityMib } = diskWith(disk, regionMib);
+  const { availableMib, capacityMib } = diskUsageOf(disk, regionMib);
   if (replicas < config.fewReplicas && availableMib > ENOUGH_MIB) return false;
   return PERMILLE * availableMib < (PERMILLE - config.lowSpacePermille) * capacityMib;
 }

@@ -5,7 +5,7 @@ import type { Region } from '../../model/region.ts';
 import { staysVoter } from '../../model/region.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { RestStatement } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/rests.ts';
 import { stateOf, touchesLeaving } from './cluster-info.ts';
 import type { Known, PdDisk } from './disk.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
@@ -258,7 +258,7 @@ export class PdState {
     return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
   }
 
-  obstacle(nowUs: number): RestStatement | null {
+  obstacle(nowUs: number): PdIdleReason | null {
     return obstacleOf(this.patrol.picture, this.around(nowUs), nowUs);
   }
 

@@ -3,7 +3,7 @@ import type { PdConfig, RuleSet } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';
 import { LOGICAL_PER_TICK, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { NoTimestamp } from '../../model/words/servers.ts';
+import type { NoTimestampReason } from '../../model/words/servers.ts';
 import type { Context } from '../../sim/actor.ts';
 import { TsoAllocator } from '../timestamps/index.ts';
 import type { PdWork } from './disk.ts';
@@ -144,7 +144,7 @@ export class TsoService {
     id: number,
     last: Ts,
     count: number,
-    error: NoTimestamp | null,
+    error: NoTimestampReason | null,
     ctx: Context,
   ): void {
     const response: TsoResponse = { kind: 'pd.tso-response', bytes: RESPONSE_BYTES, id, last, count, error };

@@ -1,7 +1,7 @@
 import type { PdConfig } from '../../model/config.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
-import { keysOf } from '../../model/words/formats.ts';
+import { formatKeyRange } from '../../model/words/formats.ts';
 import type { RecoveryStatement } from '../../model/words/operators.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { IdAllocator } from './id-allocator.ts';
@@ -163,7 +163,7 @@ function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
 function create(holes: readonly KeyRange[], hosts: readonly StoreId[], pd: Recovering, ctx: Context): void {
   const ids = pd.ids.allocate(holes.length, 1);
   if (ids === null) return;
-  tell(['recovery.created', holes.map(keysOf).join(', ')], ctx);
+  tell(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
   holes.forEach((hole, i) => {
     const storeId = hosts[i % hosts.length] ?? 0;
     // The real PD begins at version 1. Here records of earlier Regions stay in its storage, and would outrank that.

@@ -1,5 +1,5 @@
 import { nameOfJob } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -67,7 +67,10 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
    * Later schema changes are taken back with the rows. But TiDB refuses a moment at which a job was under way, and the owner executes a
    * job while it writes a syncpoint of the same commit ts.
    */
-  protected whyNot({ primaryTs, secondaryTs }: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null {
+  protected whyNot(
+    { primaryTs, secondaryTs }: SyncpointPair,
+    jobs: readonly CommittedDdlJob[],
+  ): ToolError | null {
     const job = jobs.find(({ ts }) => ts === primaryTs);
     return job === undefined ? null : ['tool.job-under-way', ...nameOfJob(job), secondaryTs];
   }

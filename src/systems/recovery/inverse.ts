@@ -1,6 +1,6 @@
 import type { ChangedRow } from '../../formats/row-change.ts';
-import { mounted, rowChangeOf } from '../../formats/row-change.ts';
-import { repeatableStatement } from '../../formats/sql.ts';
+import { withTableDefinition, rowChangeOf } from '../../formats/row-change.ts';
+import { idempotentStatement } from '../../formats/sql.ts';
 import type { Catalogue } from '../../model/catalogue.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import { TS_MAX } from '../../model/ts.ts';
@@ -39,8 +39,8 @@ export function sqlOfInverses(txns: readonly (readonly Inverse[])[], catalogue: 
   const lines = txns.flatMap((rows) => [
     'BEGIN',
     ...rows
-      .flatMap((row) => rowChangeOf(mounted(row, catalogue, TS_MAX) ?? row) ?? [])
-      .map(repeatableStatement),
+      .flatMap((row) => rowChangeOf(withTableDefinition(row, catalogue, TS_MAX) ?? row) ?? [])
+      .map(idempotentStatement),
     'COMMIT',
   ]);
   return lines.map((line) => `${line};\n`).join('');

@@ -1,9 +1,9 @@
 import type { RedoRow } from '../../formats/redo-log.ts';
-import { mounted, rowChangeOf } from '../../formats/row-change.ts';
+import { withTableDefinition, rowChangeOf } from '../../formats/row-change.ts';
 import type { RowChange } from '../../formats/row-change.ts';
 import { statementsOf } from '../../formats/sql.ts';
 import { ACCOUNTS_ONLY } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SqlTarget } from '../../model/sql-target.ts';
@@ -55,7 +55,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
     this.request.sendSteps(transactionSteps(requestNumber(context), content, database), context);
   }
 
-  protected override execute(job: DoneJob, context: CaptureContext): void {
+  protected override execute(job: CommittedDdlJob, context: CaptureContext): void {
     this.statement = new SqlDdl(this.options.database, this.changefeed, job);
     this.statement.begin(context);
   }
@@ -99,7 +99,7 @@ function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
   for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {
     const logged = { key, value, oldValue, ts: commitTs };
-    const row = table === undefined ? mounted(logged, ACCOUNTS_ONLY) : { ...logged, table };
+    const row = table === undefined ? withTableDefinition(logged, ACCOUNTS_ONLY) : { ...logged, table };
     const change = row && rowChangeOf(row);
     if (change === null) continue;
     const name = `${commitTs} ${change.tableId}`;

@@ -5,12 +5,12 @@ import {
   isMetaFile,
   maxTsOf,
   mergeMeta,
-  readJob,
+  readDdlJob,
   readMeta,
   readRows,
 } from '../../formats/redo-log.ts';
-import { carriedJob, encodeJob } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import { changefeedDdlFields, encodeJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { ruleOn } from '../../model/config.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { jobKey } from '../../model/record-key.ts';
@@ -36,9 +36,9 @@ interface RedoState {
   /** Still to be written; in order once all files are read. */
   readonly rows: readonly RedoRow[];
   /** Schema changes that are still to be executed, likewise. */
-  readonly jobs: readonly DoneJob[];
+  readonly jobs: readonly CommittedDdlJob[];
   /** The one that is on its way. */
-  readonly executing: DoneJob | null;
+  readonly executing: CommittedDdlJob | null;
 }
 
 /**
@@ -129,7 +129,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   private onFile(body: string | null, context: CaptureContext): void {
     const { rows, jobs } = this.state;
     const [path = '', ...logFiles] = this.state.logFiles;
-    if (body !== null && isDdlFile(path)) this.update({ jobs: [...jobs, readJob(body)], logFiles });
+    if (body !== null && isDdlFile(path)) this.update({ jobs: [...jobs, readDdlJob(body)], logFiles });
     else this.update({ rows: [...rows, ...readRows(body ?? '')], logFiles });
     this.readNext(context);
   }
@@ -156,7 +156,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     const { executing } = this.state;
     if (executing !== null)
       context.ctx.trace({
-        ...{ kind: 'ddl.applied', ...carriedJob(this.changefeed, executing) },
+        ...{ kind: 'ddl.applied', ...changefeedDdlFields(this.changefeed, executing) },
         ...{ process: context.env.recoveryPd, error: null },
       });
     const duplicate = this.plan.reads.find((_, i) => found[i] !== null);
@@ -183,7 +183,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   }
 
   /** The second cluster gets a copy of the job's row, as from the changefeed. */
-  protected execute(job: DoneJob, context: CaptureContext): void {
+  protected execute(job: CommittedDdlJob, context: CaptureContext): void {
     this.transact(
       [],
       [{ op: 'put', key: jobKey(job.version), value: encodeJob(job), sourceTs: job.ts }],

@@ -1,8 +1,8 @@
 import { decodeJob } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { jobKey } from '../../model/record-key.ts';
-import { POINTS_IN_REACH, readSyncpoint } from '../../model/recovery.ts';
+import { FLASHBACK_SYNCPOINTS_MAX, readSyncpoint } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -30,7 +30,7 @@ export interface RewindState {
   /** Taken after all other writers had stopped: whatever is later is this tool's. */
   readonly startTs: Ts;
   /** The schema changes of the changefeed that the cluster has executed, by their commit ts upstream. */
-  readonly jobs: readonly DoneJob[];
+  readonly jobs: readonly CommittedDdlJob[];
 }
 
 export const REWIND_START: RewindState = {
@@ -66,7 +66,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
   protected abstract work(reply: Reply, context: CaptureContext): void;
 
   /** Why these schema changes close the way back to `pair`; null if they do not. */
-  protected abstract whyNot(pair: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null;
+  protected abstract whyNot(pair: SyncpointPair, jobs: readonly CommittedDdlJob[]): ToolError | null;
 
   protected begin(context: CaptureContext): void {
     this.transact([indexKey(this.options.changefeed)], [], context);
@@ -89,7 +89,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     else if (step === 'rows') this.choose(reply.values, reply.startTs, context);
     else {
       this.state = { ...this.state, step: 'rows' };
-      const newest = readIndexRow(reply.values[0] ?? null).slice(-POINTS_IN_REACH);
+      const newest = readIndexRow(reply.values[0] ?? null).slice(-FLASHBACK_SYNCPOINTS_MAX);
       const jobs = Array.from({ length: schemaVersion }, (_, i) => jobKey(i + 1));
       this.transact([...jobs, ...newest.map((ms) => pointKey(changefeed, ms))], [], context);
     }
@@ -112,7 +112,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     const { schemaVersion, span } = this.options;
     const jobs = rows
       .slice(0, schemaVersion)
-      .flatMap((value) => (value === null ? [] : [decodeJob(value) as DoneJob]))
+      .flatMap((value) => (value === null ? [] : [decodeJob(value) as CommittedDdlJob]))
       .filter((job) => carriesJob(span, job))
       .toSorted((a, b) => a.ts - b.ts);
     const pairs = rows.slice(schemaVersion).flatMap((value) => readSyncpoint(value ?? '') ?? []);

@@ -2,7 +2,7 @@ import { AssertionError } from '../../base/assert.ts';
 import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { RecoveryEvent } from '../../model/events/recovery.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { RecoveryPhase, ToolName } from '../../model/recovery.ts';
+import type { RecoveryPhase, RecoveryToolName } from '../../model/recovery.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ToolError } from '../../model/words/tools.ts';
@@ -70,7 +70,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   /** `state`: how far it is; replaced, never changed. */
   constructor(
-    readonly name: ToolName,
+    readonly name: RecoveryToolName,
     protected readonly options: Options,
     protected state: State,
   ) {

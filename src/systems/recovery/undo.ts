@@ -1,5 +1,5 @@
 import { nameOfJob } from '../../model/catalogue.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { UndoRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isRecordKey, isSyncpointKey } from '../../model/record-key.ts';
@@ -115,7 +115,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   /** The proposal has no inverse of a schema change. One with the commit ts of the syncpoint may have been executed after it. */
-  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly DoneJob[]): ToolError | null {
+  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): ToolError | null {
     const job = jobs.find(({ ts }) => ts >= primaryTs);
     return job === undefined ? null : ['tool.no-inverse', ...nameOfJob(job), job.ts, primaryTs];
   }

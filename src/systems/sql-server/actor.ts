@@ -3,14 +3,14 @@ import { hash32 } from '../../base/hash.ts';
 import { SharedLog } from '../../base/shared-log.ts';
 import { createStatements, ddlStatement } from '../../formats/ddl.ts';
 import type { SqlRow } from '../../formats/sql.ts';
-import { carriedJob, nameOfJob } from '../../model/catalogue.ts';
+import { changefeedDdlFields, nameOfJob } from '../../model/catalogue.ts';
 import type { SqlTableRow, TargetPart } from '../../model/frame.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
-import { refuse } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/refusal.ts';
 import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';
@@ -116,7 +116,7 @@ export class SqlServerActor implements Actor {
         this.transact(from, request, ctx);
         return this.grant(ctx);
       case 'sql.ddl': {
-        const error = refuse('sql-server', { ...request, is: 'schema-changes' }, ctx);
+        const error = injectedWriteError('sql-server', { ...request, is: 'schema-changes' }, ctx);
         if (error !== null) return answer(from, request, { error }, ctx);
         return this.queue({ from, request, leftUs: null }, ctx);
       }
@@ -290,7 +290,7 @@ export class SqlServerActor implements Actor {
   }
 
   private errorOf(request: ExecuteTxn, ctx: Context): SqlError | null {
-    const refusal = refuse('sql-server', { ...request, is: 'rows' }, ctx);
+    const refusal = injectedWriteError('sql-server', { ...request, is: 'rows' }, ctx);
     const error = refusal ?? errorOfStatements(this.tables, request.statements);
     // An optimistic transaction checks uniqueness only at COMMIT (`tidb_constraint_check_in_place` is off).
     return this.tidb && error === 'ErrMySQLDuplicateEntry' ? null : error;
@@ -331,7 +331,7 @@ export class SqlServerActor implements Actor {
     const table = tableOf(job);
     const { changefeed, job: change } = job.request;
     if (this.builds(table))
-      ctx.trace({ kind: 'ddl.queued', ...carriedJob(changefeed, change), process: ctx.self });
+      ctx.trace({ kind: 'ddl.queued', ...changefeedDdlFields(changefeed, change), process: ctx.self });
     this.jobs = [...this.jobs, job];
     if (this.firstOf(table) === job) this.work(table, ctx);
   }
@@ -362,7 +362,7 @@ export class SqlServerActor implements Actor {
       this.keep([ddlStatement(job)], { isDdl: true });
     }
     if (error === null || isIgnorable(error))
-      ctx.trace({ kind: 'ddl.applied', ...carriedJob(changefeed, job), process: ctx.self, error });
+      ctx.trace({ kind: 'ddl.applied', ...changefeedDdlFields(changefeed, job), process: ctx.self, error });
     return error;
   }
 

@@ -1,5 +1,5 @@
 import type { SqlStatement } from '../../formats/sql.ts';
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -36,7 +36,7 @@ export interface ExecuteTxn extends InTxn {
 export interface ExecuteDdl extends Request {
   readonly kind: 'sql.ddl';
   readonly changefeed: ChangefeedId;
-  readonly job: DoneJob;
+  readonly job: CommittedDdlJob;
 }
 
 /** ADMIN SHOW DDL JOBS: is an index of one of these tables being built, or waiting to be? */

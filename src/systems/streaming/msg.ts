@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
-import type { Definition } from '../../model/streaming/plan.ts';
-import type { Epoch, Position, RestartCause, Row, ViewName } from '../../model/streaming/spec.ts';
+import type { ViewDefinition } from '../../model/streaming/plan.ts';
+import type { Epoch, FeedPosition, RestartCause, Row, ViewName } from '../../model/streaming/spec.ts';
 import type { SystemStatement } from '../../model/streaming/sql.ts';
 import type { SqlOutcome } from '../../model/words/streaming.ts';
 import type { Message } from '../../sim/actor.ts';
@@ -20,7 +20,7 @@ export interface LogRead {
   readonly objects: readonly { readonly path: string; readonly changes: number }[];
   readonly upTo: Epoch;
   /** Null: it has not moved. */
-  readonly position: Position | null;
+  readonly position: FeedPosition | null;
 }
 
 /** A barrier as one actor gets it. Epoch 0 only saves the progress through a snapshot. */
@@ -40,7 +40,7 @@ export interface Upload {
   readonly whole: boolean;
   /** The epoch that the changes build on. */
   readonly prev: Epoch;
-  readonly position: Position;
+  readonly position: FeedPosition;
   readonly changes: number;
   readonly logBytes: number;
   readonly rows: number;
@@ -59,11 +59,11 @@ export interface Outlet {
 
 export type ChannelItem =
   | { readonly is: 'rows'; readonly changes: readonly Change[] }
-  | { readonly is: 'barrier'; readonly epoch: Epoch; readonly position: Position | null };
+  | { readonly is: 'barrier'; readonly epoch: Epoch; readonly position: FeedPosition | null };
 
 export interface Opening {
   readonly actor: ActorId;
-  readonly view: Definition & { readonly id: number };
+  readonly view: ViewDefinition & { readonly id: number };
   /** Paths of its committed state, and of the snapshot of each input while it has to read one. */
   readonly state: readonly string[];
   readonly snapshots: readonly (readonly string[])[];

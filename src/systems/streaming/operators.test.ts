@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Result } from '../../base/result.ts';
-import { digestOf, evaluate } from '../../checks/streaming/oracle.ts';
-import { define, planOf } from '../../model/streaming/plan.ts';
+import { digestOfRows, evaluateQuery } from '../../checks/streaming/oracle.ts';
+import { defineView, planOf } from '../../model/streaming/plan.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { Row } from '../../model/streaming/spec.ts';
 import { parseSelect } from '../../model/streaming/sql.ts';
@@ -14,7 +14,7 @@ function valueOf<T>(result: Result<T, unknown>): T {
   return result.value;
 }
 
-const TABLE = valueOf(define({ name: 't', sql: 'SELECT * FROM feed', ...DEFAULT_VIEW }, [], 1));
+const TABLE = valueOf(defineView({ name: 't', sql: 'SELECT * FROM feed', ...DEFAULT_VIEW }, [], 1));
 const upserts = fc.array(
   fc.tuple(
     fc.nat(5),
@@ -52,11 +52,11 @@ test.each([
       for (const input of plan.inputs.keys())
         operators.take(input, [...before, ...change(1)])?.forEach((each) => downstream.add(each));
     }
-    const { rows } = evaluate(
+    const { rows } = evaluateQuery(
       select,
       plan.inputs.map(() => ({ columns: ['id', 'balance', 'note'], rows: [...table.values()] })),
     );
-    expect([operators.rows.count, operators.rows.digest]).toEqual([rows.length, digestOf(rows)]);
+    expect([operators.rows.count, operators.rows.digest]).toEqual([rows.length, digestOfRows(rows)]);
     for (const row of rows) downstream.add({ row, weight: -1 });
     expect(downstream.all).toEqual([]);
   });

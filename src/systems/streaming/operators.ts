@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { Plan } from '../../model/streaming/plan.ts';
-import { SOURCE, STREAM_LIMITS } from '../../model/streaming/spec.ts';
+import { FEED_SOURCE_NAME, STREAM_LIMITS } from '../../model/streaming/spec.ts';
 import type { Row } from '../../model/streaming/spec.ts';
 import type { Change } from './msg.ts';
 import { Bag, cellsOf, StateTable } from './state-table.ts';
@@ -23,7 +23,7 @@ export class Operators {
 
   constructor(private readonly plan: Plan) {
     const { inputs, on, groupBy } = plan;
-    this.tables.set('rows', new StateTable(inputs[0] === SOURCE ? [0] : []));
+    this.tables.set('rows', new StateTable(inputs[0] === FEED_SOURCE_NAME ? [0] : []));
     if (on !== null) this.tables.set('left', new StateTable([on[0]])).set('right', new StateTable([on[1]]));
     if (groupBy !== null) this.tables.set('groups', new StateTable(groupBy.map((_, i) => i)));
   }

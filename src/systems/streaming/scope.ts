@@ -1,10 +1,10 @@
 import { databaseOf } from '../../model/streaming/spec.ts';
-import type { Scope, ViewName } from '../../model/streaming/spec.ts';
+import type { CommitScope, ViewName } from '../../model/streaming/spec.ts';
 import { upstreamsOf } from './version.ts';
 import type { StoredView, Version } from './version.ts';
 
 /** The views in groups that commit and restart together, each in the order given. */
-export function groupsOf(views: readonly StoredView[], scope: Scope): StoredView[][] {
+export function groupsOf(views: readonly StoredView[], scope: CommitScope): StoredView[][] {
   let groups: StoredView[][] = [];
   for (const view of views) {
     const own = groups.filter((group) => group.some((other) => belongTogether(other, view, scope)));
@@ -14,7 +14,7 @@ export function groupsOf(views: readonly StoredView[], scope: Scope): StoredView
   return groups;
 }
 
-function belongTogether(earlier: StoredView, view: StoredView, scope: Scope): boolean {
+function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScope): boolean {
   if (scope === 'global' || scope === 'view') return scope === 'global';
   return (
     databaseOf(earlier.name) === databaseOf(view.name) &&

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import { storageOf } from '../../model/streaming/spec.ts';
-import type { Epoch, Position, StreamingSpec } from '../../model/streaming/spec.ts';
+import type { Epoch, FeedPosition, StreamingSpec } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Context } from '../../sim/actor.ts';
 import type { ObjectRequest, ObjectResponse } from '../object-store/msg.ts';
@@ -9,7 +9,7 @@ import type { TableName } from './operators.ts';
 import { Bag } from './state-table.ts';
 
 export interface Cursor {
-  readonly position: Position;
+  readonly position: FeedPosition;
   /** A table reads on at these offsets of the partitions; another view has read so many rows of the snapshot of each input. */
   readonly offsets: readonly number[];
 }

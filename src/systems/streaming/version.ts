@@ -1,11 +1,11 @@
 import { must } from '../../base/assert.ts';
-import type { Definition } from '../../model/streaming/plan.ts';
-import { SOURCE } from '../../model/streaming/spec.ts';
-import type { Epoch, Position, SystemParams, ViewName } from '../../model/streaming/spec.ts';
+import type { ViewDefinition } from '../../model/streaming/plan.ts';
+import { FEED_SOURCE_NAME } from '../../model/streaming/spec.ts';
+import type { Epoch, FeedPosition, SystemParams, ViewName } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewHoldReason } from '../../model/words/streaming.ts';
 import type { Upload } from './msg.ts';
 
 export interface Checkpoint extends Upload {
@@ -14,7 +14,7 @@ export interface Checkpoint extends Upload {
   readonly atUs: number;
 }
 
-export interface StoredView extends Definition {
+export interface StoredView extends ViewDefinition {
   /** A name can be used again. */
   readonly id: number;
   readonly creating: boolean;
@@ -44,7 +44,7 @@ export interface Version {
   readonly nextViewId: number;
 }
 
-export function storedView(definition: Definition, id: number): StoredView {
+export function storedView(definition: ViewDefinition, id: number): StoredView {
   const cursors = definition.plan.inputs.map(() => 0);
   return {
     ...definition,
@@ -67,8 +67,8 @@ export function viewOf({ views }: Version, name: ViewName): StoredView {
   );
 }
 
-export function isTable({ plan }: Definition): boolean {
-  return plan.inputs[0] === SOURCE;
+export function isTable({ plan }: ViewDefinition): boolean {
+  return plan.inputs[0] === FEED_SOURCE_NAME;
 }
 
 export function isReadable(view: StoredView): boolean {
@@ -76,7 +76,7 @@ export function isReadable(view: StoredView): boolean {
 }
 
 /** The views that it reads, by input. */
-export function upstreamsOf(view: Definition, version: Version): StoredView[] {
+export function upstreamsOf(view: ViewDefinition, version: Version): StoredView[] {
   return isTable(view) ? [] : view.plan.inputs.map((name) => viewOf(version, name));
 }
 
@@ -121,7 +121,7 @@ export function logBytesOf(view: StoredView): number {
 
 /** The view has every change of the changefeed up to here. */
 export function upToTsOf({ history }: StoredView): Ts {
-  const lowest = (position: Position[number]): Ts => {
+  const lowest = (position: FeedPosition[number]): Ts => {
     if (position === null) return TS_ZERO;
     return typeof position === 'number' ? position : position.map(lowest).reduce(minTs);
   };
@@ -141,7 +141,7 @@ export function isOverloaded({ loadUs }: StoredView): boolean {
 }
 
 /** How far a view is that is being created, or catches up. */
-export function progressOf(view: StoredView, version: Version): ViewHeld {
+export function progressOf(view: StoredView, version: Version): ViewHoldReason {
   const { name, lost, snapshotRows, history } = view;
   const left = history.at(-1)?.left;
   if (lost[0] !== undefined) return ['late.truncated', name, lost[0]];

@@ -7,7 +7,7 @@ import { counter, TEST_CONFIG } from './mini-cluster.ts';
 import type { MiniCluster, MiniOptions } from './mini-cluster.ts';
 import { watched } from './watched.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 
 /** PD's own initiative on the kernel: real stores, real moves, every check watching. */
 
@@ -50,7 +50,7 @@ function peers(c: MiniCluster, stores: number): number[] {
 
 function created(c: MiniCluster, words: RegExp): number {
   return c.trace.filter(
-    ({ event }) => event.kind === 'pd.operator-created' && words.test(put(event.says, english)),
+    ({ event }) => event.kind === 'pd.operator-created' && words.test(formatStatement(event.says, english)),
   ).length;
 }
 
@@ -64,7 +64,7 @@ function gather(c: MiniCluster): void {
 /** The reasons traced by a scheduler that did nothing, in words. */
 function rests(c: MiniCluster, name: string): string[] {
   return c.trace.flatMap(({ event }) =>
-    event.kind === 'pd.resting' && event.scheduler === name ? [put(event.reason, english)] : [],
+    event.kind === 'pd.resting' && event.scheduler === name ? [formatStatement(event.reason, english)] : [],
   );
 }
 

@@ -1,6 +1,6 @@
 import { createChecks } from '../../checks/index.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
 
@@ -12,7 +12,7 @@ export function watched(options: MiniOptions): MiniCluster {
     cluster.trace.push(record);
     for (const check of checks)
       check.observe(record, (violation) => {
-        throw new Error(put(violation.says, english));
+        throw new Error(formatStatement(violation.says, english));
       });
   };
   return cluster;

@@ -1,4 +1,4 @@
-import { lastAtOrBelow } from '../../base/bisect.ts';
+import { lastIndexWhere } from '../../base/bisect.ts';
 import type { SubscriptionGap } from '../../model/frame.ts';
 import { rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { smallerEnd } from './frontier.ts';
@@ -35,8 +35,8 @@ export class Gaps {
 
   private replace(range: KeyRange, by: (inside: SubscriptionGap[]) => SubscriptionGap[]): void {
     const { startKey, endKey } = range;
-    const from = 1 + lastAtOrBelow(this.list, (gap) => gap.endKey !== '' && gap.endKey <= startKey);
-    const to = 1 + lastAtOrBelow(this.list, (gap) => gap.startKey < startKey || rangesOverlap(gap, range));
+    const from = 1 + lastIndexWhere(this.list, (gap) => gap.endKey !== '' && gap.endKey <= startKey);
+    const to = 1 + lastIndexWhere(this.list, (gap) => gap.startKey < startKey || rangesOverlap(gap, range));
     const met = this.list.slice(from, to);
     const before = met.filter((gap) => gap.startKey < startKey).map((gap) => ({ ...gap, endKey: startKey }));
     const after = met

@@ -6,7 +6,7 @@ import type { ChangefeedId, ProcessId, RegionId } from '../../model/ids.ts';
 import { encodeRawKey, isTableKey } from '../../model/key.ts';
 import { rangeContains, rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { HoldReason } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { ScanRegions, ScanRegionsResponse } from '../pd/msg.ts';
 import type { CdcDeregister, CdcError, CdcEventBatch, CdcRegister } from '../tikv/msg.ts';
@@ -199,7 +199,7 @@ export class KvClient {
   }
 
   /** What holds the frontier: the slowest piece and why it does not move. */
-  heldBy(nowUs: number): readonly Held[] {
+  heldBy(nowUs: number): readonly HoldReason[] {
     const slowest = this.spanFrontier.slowest;
     for (const subscription of this.byRequest.values()) {
       if (!rangesOverlap(subscription.lock, slowest)) continue;

@@ -1,14 +1,14 @@
 import type { CaptureId, ChangefeedId } from '../../model/ids.ts';
-import type { Precautions } from '../../model/recovery.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { HoldReason } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 
 /** Messages of the capture cluster: from the console to a capture, and between owner and captures. */
 
 /** What a person asks for when creating a changefeed. Keys are user keys; '' is "no bound". */
-export interface ChangefeedSpec extends Precautions {
+export interface ChangefeedSpec extends DisasterRecoverySpec {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
@@ -50,7 +50,7 @@ export interface TableStatus {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
   /** What holds the checkpoint on this capture, outermost first, each a few words. */
-  readonly heldBy: readonly Held[];
+  readonly heldBy: readonly HoldReason[];
   /** What its sink has failed with. */
   readonly error?: SinkError;
   /** Why its sink is being rebuilt. */

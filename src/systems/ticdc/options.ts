@@ -1,7 +1,7 @@
 import type { RawDelays, RuleSet, SystemConfig } from '../../model/config.ts';
 import type { CaptureRow, ChangefeedRow } from '../../model/frame.ts';
 import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
-import type { Precautions } from '../../model/recovery.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import type { Table } from '../../model/table-row.ts';
 
 /** How a capture is started: its place, its settings and whom it talks to. */
@@ -27,7 +27,7 @@ export interface CaptureOptions {
   readonly tables?: readonly Table[];
 }
 
-export interface ConfiguredChangefeed extends Precautions {
+export interface ConfiguredChangefeed extends DisasterRecoverySpec {
   readonly id: ChangefeedId;
   readonly atUs: number;
   readonly startKey: string;

@@ -6,7 +6,7 @@ import { writesToTikv } from '../../model/sink-uri.ts';
 import type { RedoSpec } from '../../model/recovery.ts';
 import type { TableFilter } from '../../model/table-filter.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
-import type { Held } from '../../model/words/held.ts';
+import type { HoldReason } from '../../model/words/held.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcRow } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
@@ -343,7 +343,7 @@ export class Table {
     return this.logged ?? this.sorter;
   }
 
-  private heldBy(nowUs: number): readonly Held[] {
+  private heldBy(nowUs: number): readonly HoldReason[] {
     if (this.stateNow === 'Preparing') return [['held.table-preparing'], ...this.kv.heldBy(nowUs)];
     if (this.stateNow === 'Prepared') return [['held.table-prepared']];
     if (this.sink === null) return [['held.table-without-sink', this.stateNow]];

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -30,7 +30,7 @@ export interface WakeTimer {
  */
 export class Calls {
   private routes = new Routes();
-  private open = new InFlight<number, Call>();
+  private open = new InFlightMap<number, Call>();
   /** Calls in state `routing`, waiting for PD's answer. */
   private routing: number[] = [];
 

@@ -1,7 +1,7 @@
 import type { StoreId } from '../../model/ids.ts';
 import { isJoint, isVoter, staysVoter } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
-import type { Answer, RoundRow } from '../../model/waits.ts';
+import type { VoterAnswer, QuorumRoundRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
 import type { Rounds } from './resolved-ts/rounds.ts';
 import { answerTo } from './raftstore/answers.ts';
@@ -15,14 +15,14 @@ const SHOWN_MAX = 32;
 /** A count is seen from both ends: the asker knows what has arrived, and each voter what it has decided. */
 export type StoreLookup = (store: StoreId) => Store | undefined;
 
-type Count = Pick<RoundRow, 'what' | 'since'> &
-  Partial<Pick<RoundRow, 'term' | 'index' | 'ended'>> & {
-    answerOf(store: StoreId, peer: number): Answer | null;
+type Count = Pick<QuorumRoundRow, 'what' | 'since'> &
+  Partial<Pick<QuorumRoundRow, 'term' | 'index' | 'ended'>> & {
+    answerOf(store: StoreId, peer: number): VoterAnswer | null;
   };
 
 /** The majorities that this store is counting, and its elections that have just ended. */
-export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowUs: number): RoundRow[] {
-  const rows: RoundRow[] = [];
+export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowUs: number): QuorumRoundRow[] {
+  const rows: QuorumRoundRow[] = [];
   const add = (peer: Peer, count: Count | null): void => {
     if (count !== null && (count.ended !== undefined || nowUs - count.since >= LONG_WAIT_US))
       rows.push(rowOf(s, peer, count));
@@ -40,7 +40,7 @@ export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowU
   return rows;
 }
 
-function rowOf(s: Store, { region, raft }: Peer, count: Count): RoundRow {
+function rowOf(s: Store, { region, raft }: Peer, count: Count): QuorumRoundRow {
   const { what, since, term = raft.term, index = 0, ended = null } = count;
   const answers = region.peers
     .filter(isVoter)
@@ -66,13 +66,13 @@ function votersOf(region: Region): StoreId[][] {
   );
 }
 
-function yes(store: StoreId, at: number, isCounted = true): Answer {
+function yes(store: StoreId, at: number, isCounted = true): VoterAnswer {
   return { store, at, refusal: null, other: 0, isCounted };
 }
 
 function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): Count {
   const { what, term, sinceUs: since, ended } = ballot;
-  const answerOf = (store: StoreId): Answer | null => {
+  const answerOf = (store: StoreId): VoterAnswer | null => {
     const counted = ballot.counted.find((each) => each.store === store);
     if (store === s.storeId) return yes(store, since, counted !== undefined);
     const voter = storeOf(store);
@@ -95,7 +95,7 @@ function commit(peer: Peer, storeOf: StoreLookup): Count | null {
   const since = peer.leaseMarks.find((mark) => mark.index >= index)?.atUs;
   if (since === undefined) return null;
   const term = raft.termAt(index);
-  const answerOf = (store: StoreId, id: number): Answer | null => {
+  const answerOf = (store: StoreId, id: number): VoterAnswer | null => {
     const isCounted = raft.matchOf(id) >= index;
     const isOnDisk = storeOf(store)?.peers.get(peer.region.id)?.storage.entryAt(index)?.term === term;
     return isCounted || isOnDisk ? yes(store, since, isCounted) : null;
@@ -125,7 +125,7 @@ function checkLeader(
   const region = peer.region.id;
   const lack = checks.lackOf(region, nowUs);
   if (lack === undefined) return null;
-  const answerOf = (store: StoreId): Answer | null => {
+  const answerOf = (store: StoreId): VoterAnswer | null => {
     if (lack.agreed.includes(store)) return yes(store, lack.sinceUs);
     const voter = storeOf(store);
     const given =

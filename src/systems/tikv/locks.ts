@@ -1,4 +1,4 @@
-import { InFlight } from '../../base/in-flight.ts';
+import { InFlightMap } from '../../base/in-flight.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -22,7 +22,7 @@ export class ConcurrencyManager {
    * By the write's own timestamp, which no other write of this store has: a client that tries again may have the
    * same request in flight twice. Ascending by ts (timestamps are popped in order): the minimum is at the front.
    */
-  private guards = new InFlight<Ts, KeyGuard>();
+  private guards = new InFlightMap<Ts, KeyGuard>();
   /** Locks of asynchronous commits on their way into the log, by encoded key. Few, and in no order of their ts. */
   private readonly txn = new Map<string, { readonly guard: KeyGuard; readonly lock: Lock }>();
   /** Largest timestamp any reader or resolver has been promised. */
@@ -82,7 +82,7 @@ export class ConcurrencyManager {
 
   clone(): ConcurrencyManager {
     const copy = new ConcurrencyManager();
-    copy.guards = new InFlight(this.guards);
+    copy.guards = new InFlightMap(this.guards);
     for (const [key, held] of this.txn) copy.txn.set(key, held);
     copy.maxTs = this.maxTs;
     return copy;

@@ -7,7 +7,7 @@ import type { EventOf } from '../../model/trace.ts';
 import { counter, MiniCluster, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniOptions } from '../testing/mini-cluster.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 
 /** Four stores, Region 1 on the first three, a client at work; every check watches. */
 function start(options: MiniOptions = {}): { c: MiniCluster; violations: Violation[] } {
@@ -36,7 +36,7 @@ function operators(c: MiniCluster, kind: 'pd.operator-finished' | 'pd.operator-c
     .filter((r) => r.event.kind === kind)
     .map((r) => {
       const event = r.event as EventOf<'pd.operator-cancelled'>;
-      return put(event.reason ?? event.says, english);
+      return formatStatement(event.reason ?? event.says, english);
     });
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { makeMessage } from '../../raft/index.ts';
-import type { Message, Misdirected } from '../../sim/actor.ts';
+import type { Message, MisdirectedMessage } from '../../sim/actor.ts';
 import { MiniCluster } from '../testing/mini-cluster.ts';
 import type { RaftBatch } from './msg.ts';
 
@@ -30,7 +30,7 @@ function peersAfter(message: Message): boolean[] {
 }
 
 test('a raft message for the store that had this address replaces no peer here', () => {
-  const misdirected: Misdirected = {
+  const misdirected: MisdirectedMessage = {
     kind: 'net.misdirected',
     bytes: 64,
     meantFor: 'store-7',

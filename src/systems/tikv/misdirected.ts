@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import type { Context, Misdirected } from '../../sim/actor.ts';
+import type { Context, MisdirectedMessage } from '../../sim/actor.ts';
 import type { CdcEventBatch, RegionError, TikvMessage } from './msg.ts';
 import type { Store } from './raftstore/state.ts';
 
@@ -10,7 +10,7 @@ import type { Store } from './raftstore/state.ts';
 export function onMisdirected(
   s: Store,
   from: ProcessId,
-  { meantFor, message }: Misdirected,
+  { meantFor, message }: MisdirectedMessage,
   ctx: Context,
 ): void {
   const m = message as TikvMessage;

@@ -5,7 +5,7 @@ import { TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniCluster } from '../testing/mini-cluster.ts';
 import { watched } from '../testing/watched.ts';
 import { english } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 
 /** Minutes and hours of the real settings, as seconds. */
 const IMPATIENT: SystemConfig = {
@@ -17,7 +17,7 @@ const IMPATIENT: SystemConfig = {
 function reasonOf(c: MiniCluster, store: number, region: number): string {
   for (const { event } of c.trace)
     if (event.kind === 'region.destroyed' && event.store === store && event.region === region)
-      return put(event.reason, english);
+      return formatStatement(event.reason, english);
   return '';
 }
 

@@ -1,6 +1,6 @@
 import SortedBTree from 'sorted-btree';
-import { SETTLE } from '../../base/settle.ts';
-import { Shared } from '../../base/shared.ts';
+import { NORMALISE } from '../../base/settle.ts';
+import { SharedAcrossCopies } from '../../base/shared.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';
 
@@ -12,7 +12,7 @@ const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
 type Entry = string | number;
 
 /** Everything that was ever written, for all who look at it. */
-class Written extends Shared {
+class Written extends SharedAcrossCopies {
   /** Null while no copy was made: then what is replaced or deleted is gone. */
   writes: Writes | null = null;
 
@@ -108,12 +108,12 @@ export class VersionedTree {
   }
 
   /** A keyframe is a copy too, and the first one of a store that joined during the run. */
-  [SETTLE](): void {
+  [NORMALISE](): void {
     if (this.written.writes === null) this.countWrites();
   }
 
   clone(): VersionedTree {
-    this[SETTLE]();
+    this[NORMALISE]();
     return new VersionedTree(this.written, this.place, this.count);
   }
 

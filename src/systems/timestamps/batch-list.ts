@@ -1,5 +1,5 @@
 import type { Ts } from '../../model/ts.ts';
-import type { NoTimestamp } from '../../model/words/servers.ts';
+import type { NoTimestampReason } from '../../model/words/servers.ts';
 import { ruleOn, type RuleSet } from '../../model/config.ts';
 
 /** Consecutive timestamps of one physical tick: `next … end − 1` are unused. */
@@ -60,7 +60,7 @@ export class BatchList {
    * is discarded in the same step (R-CLEAR-INSERT-ATOMIC). Refused when it begins before the end of the
    * newest cached batch: PD went back.
    */
-  push(last: Ts, count: number, needFlush: boolean): NoTimestamp | null {
+  push(last: Ts, count: number, needFlush: boolean): NoTimestampReason | null {
     const next = last - count + 1;
     const newest = this.batches.at(-1);
     if (newest !== undefined && next < newest.end) {

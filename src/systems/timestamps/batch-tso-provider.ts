@@ -3,7 +3,7 @@ import { ruleOn } from '../../model/config.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { BusyReason } from '../../model/words/clients.ts';
-import type { NoTimestamp } from '../../model/words/servers.ts';
+import type { NoTimestampReason } from '../../model/words/servers.ts';
 import { BatchList } from './batch-list.ts';
 
 /** A request to PD for `count` consecutive timestamps; the answer is matched by `id`. */
@@ -37,7 +37,7 @@ export interface RenewOutcome {
   /** First timestamp of the batch that was taken in, TS_ZERO when none was. */
   readonly firstTs: Ts;
   /** Why nothing was taken in; null when it was. */
-  readonly error: NoTimestamp | null;
+  readonly error: NoTimestampReason | null;
   /** Requests queued meanwhile: send this next. */
   readonly next: TsoCall | null;
 }
@@ -133,7 +133,7 @@ export class BatchTsoProvider {
   }
 
   /** The call had no answer, or PD refused it. A failed flush leaves nothing cached. */
-  onRenewFailed(id: number, reason: NoTimestamp = ['tso.no-answer']): RenewOutcome {
+  onRenewFailed(id: number, reason: NoTimestampReason = ['tso.no-answer']): RenewOutcome {
     if (this.call === null || this.call.id !== id) return NOTHING;
     if (this.call.flush && ruleOn(this.rules, 'R-CLEAR-ON-FAILED-FLUSH')) this.list.clear();
     return this.finish(reason, TS_ZERO);
@@ -210,7 +210,7 @@ export class BatchTsoProvider {
     return this.call;
   }
 
-  private finish(error: NoTimestamp | null, firstTs: Ts): RenewOutcome {
+  private finish(error: NoTimestampReason | null, firstTs: Ts): RenewOutcome {
     const outcome = error === null ? 'flushed' : 'failed';
     const flush = this.call?.flush === true ? outcome : null;
     const refusal: BusyReason | null = error === null ? null : ['busy.no-timestamps', error];

@@ -6,10 +6,10 @@ import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { offersFor } from '../offers/offers.ts';
 import { isRedundant } from '../offers/redundant.ts';
-import { describe } from '../state/describe.ts';
+import { describeEntity } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { frameWithMessage, returnToFlight } from '../state/messages.ts';
+import { frameWithMessage, seekToMessageFlight } from '../state/messages.ts';
 import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
@@ -47,7 +47,7 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
   const offers = offersFor(frame, target).toSorted(
     (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
   );
-  const name = named(describe(frame, target)?.name ?? '');
+  const name = named(describeEntity(frame, target)?.name ?? '');
   const isGrouped = verbs.length + offers.filter((offer) => !isRedundant(offer, frame)).length > LISTED_MAX;
   return (
     <Menu
@@ -80,7 +80,7 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
         <MenuItem
           className="menu-item"
           onSelect={() => {
-            returnToFlight(controller, messageOf(target));
+            seekToMessageFlight(controller, messageOf(target));
             controller.select(target);
             showTool(controller, 'inspector');
           }}

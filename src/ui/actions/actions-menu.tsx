@@ -4,10 +4,10 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { late } from '../widgets/late.ts';
-import { refUnder, useListeners } from '../widgets/listeners.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
+import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
 
-const ActionsList = late(async () => (await import('./actions-list.tsx')).ActionsList);
+const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);
 
 /** A touch held this long opens the menu, because not every touch screen fires a `contextmenu` event. */
 const LONG_TOUCH_MS = 700;
@@ -18,7 +18,7 @@ const LONG_TOUCH_MS = 700;
  */
 export function ActionsMenu({
   children,
-  targetAt = refUnder,
+  targetAt = entityRefOfEvent,
 }: {
   children: ReactNode;
   targetAt?: (event: MouseEvent) => EntityRef | null;

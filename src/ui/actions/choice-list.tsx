@@ -1,10 +1,10 @@
 import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
-import { searchInPage } from '../base/story-search.ts';
+import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
-import { type Choice, valueOf } from './choices.ts';
-import { readTyped } from './form/entries.ts';
-import { useJudged } from './judge.ts';
+import { type Choice, searchTextOf } from './choices.ts';
+import { parseTypedAction } from './form/entries.ts';
+import { useCheckedOffers } from './judge.ts';
 import { rank } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
@@ -26,7 +26,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(choices);
   const actions = useVerdicts(entries);
-  const typed = readTyped(text);
+  const typed = parseTypedAction(text);
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
   const filter = useFilter(entries, text);
@@ -69,8 +69,8 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
             <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
               {own.map((action) => (
                 <Command.Item
-                  key={valueOf(action)}
-                  value={valueOf(action)}
+                  key={searchTextOf(action)}
+                  value={searchTextOf(action)}
                   disabled={action.impossible !== ''}
                   onSelect={action.run}
                   className="menu-item offer-item"
@@ -97,19 +97,19 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
 /** Returns the choices, with the engine's reason filled in for each offered action that it would refuse. */
 function useVerdicts(choices: readonly Choice[]): readonly Choice[] {
   const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
-  const reasons = new Map(useJudged(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
+  const reasons = new Map(useCheckedOffers(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
   return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
 }
 
 /** Returns the palette's ranking function: stories are ranked by the library's search, and other rows by their text. */
 function useFilter(choices: readonly Choice[], text: string): typeof rank {
-  const [search] = useState(searchInPage);
+  const [search] = useState(localizedStorySearch);
   return useMemo(() => {
     // Enter on a mistyped action must not open a story that has one of its words.
     const found = search(text).filter(({ isPartial }) => !isPartial);
     const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
     const stories = choices.filter(({ group }) => group === 'stories');
-    const ofStory = new Map(stories.map((story) => [valueOf(story), scores.get(story.hint) ?? 0]));
+    const ofStory = new Map(stories.map((story) => [searchTextOf(story), scores.get(story.hint) ?? 0]));
     return (value, sought) => (value === TYPED ? 1 : (ofStory.get(value) ?? rank(value, sought)));
   }, [choices, search, text]);
 }

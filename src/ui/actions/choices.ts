@@ -1,10 +1,10 @@
-import { type Draft, formatAction } from '../../scenario/actions/index.ts';
+import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { formerWords } from '../offers/former-words.ts';
+import { formerLabel } from '../offers/former-words.ts';
 import { isReady, type Offer, offer as readyOffer } from '../offers/offer.ts';
 import { formEn } from '../strings/en/form.ts';
 import type { Strings } from '../strings/index.ts';
-import { DECLARED, fieldsOf, kindOf, wordsOfKind } from './form/fields.ts';
+import { EMPTY_DRAFTS, fieldsOf, kindOf, actionKindStrings } from './form/fields.ts';
 
 /** A row of the palette. */
 export interface Choice {
@@ -19,24 +19,24 @@ export interface Choice {
 }
 
 /** Returns the text of a palette row that the search matches against. It is unique to the row. */
-export function valueOf({ group, words, hint, searchWords = '' }: Choice): string {
+export function searchTextOf({ group, words, hint, searchWords = '' }: Choice): string {
   return `${words}\t${hint}\t${searchWords}\t${group}`;
 }
 
 export function choiceOf(offer: Offer, take: (offer: Offer) => void): Choice {
   const { words, impossible, group, action } = offer;
   const hint = isReady(offer) ? formatAction(action) : kindOf(action);
-  return { words, impossible, group, offer, hint, searchWords: formerWords(offer), run: () => take(offer) };
+  return { words, impossible, group, offer, hint, searchWords: formerLabel(offer), run: () => take(offer) };
 }
 
 /** Returns a palette row for every kind of action and fault. A row whose action has parameters opens a form for them. */
 export function declaredChoices(
   take: (offer: Offer) => void,
-  ask: (draft: Draft) => void,
+  ask: (draft: DraftAction) => void,
 ): readonly Choice[] {
-  return DECLARED.map((draft) => {
-    const [title, , also = ''] = wordsOfKind(draft);
-    const [english, , alsoEnglish = ''] = wordsOfKind(draft, formEn);
+  return EMPTY_DRAFTS.map((draft) => {
+    const [title, , also = ''] = actionKindStrings(draft);
+    const [english, , alsoEnglish = ''] = actionKindStrings(draft, formEn);
     const row = {
       group: 'declared',
       hint: kindOf(draft),

@@ -1,10 +1,10 @@
 import type { Frame } from '../../model/frame.ts';
 import { isReady, type Offer } from '../offers/offer.ts';
-import { processWords } from '../offers/process-offers.ts';
+import { processDisplayName } from '../offers/process-offers.ts';
 import { menu as inEnglish } from '../strings/en/menu.ts';
-import { lateWords, say } from '../strings/index.ts';
+import { lazyStrings, say } from '../strings/index.ts';
 
-export const menuWords = () => lateWords('menu', inEnglish);
+export const menuStrings = () => lazyStrings('menu', inEnglish);
 
 export interface Group<Row> {
   /** The name of the entity that the group's actions apply to. */
@@ -47,15 +47,15 @@ function thingOf(offer: Offer, frame: Frame): string | null {
     action.do === 'fault' ? action.with : { ...action };
   if (typeof region === 'number') return say.tide.region(region);
   if (typeof store === 'number') return say.map.storeName(store);
-  if (typeof process === 'string') return processWords(frame, process);
-  if (typeof changefeed === 'string') return menuWords().changefeed(changefeed);
+  if (typeof process === 'string') return processDisplayName(frame, process);
+  if (typeof changefeed === 'string') return menuStrings().changefeed(changefeed);
   const reading = frame.reads?.readers.find(({ id }) => id === reader);
-  return reading === undefined ? null : processWords(frame, reading.process);
+  return reading === undefined ? null : processDisplayName(frame, reading.process);
 }
 
 /** Returns an offer's line label and short name for the grouped menu; null if the offer keeps its full text. */
 function shortWordsOf(offer: Offer): readonly [label: string, name: string] | null {
-  const { lines, names, moveReplica, moveSpan } = menuWords();
+  const { lines, names, moveReplica, moveSpan } = menuStrings();
   const { labels } = say.offers;
   const store = say.map.storeName;
   const { detail = offer.words } = offer;

@@ -2,13 +2,13 @@ import { useEffect, useState } from 'react';
 import { samePlain } from '../../base/same.ts';
 import type { Action } from '../../model/command.ts';
 import type { Offer } from '../offers/offer.ts';
-import { actionToJudge, withRefusals } from '../offers/refusals.ts';
+import { actionToCheck, withRefusals } from '../offers/refusals.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
 /** Asks the engine which of the offers it would refuse at its cursor. */
-export async function judge<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
-  const refusals = await refusalsOf(page, offers.map(actionToJudge));
+export async function checkOffers<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
+  const refusals = await refusalsOf(page, offers.map(actionToCheck));
   const { frame } = page.store.getState();
   return frame === null ? offers : withRefusals(frame, offers, refusals);
 }
@@ -26,13 +26,13 @@ export async function refusalsOf({ engine, store }: Page, actions: readonly Acti
  * Returns the offers with the engine's latest refusals; null before its first answer. The engine is asked again for each frame shown and
  * each new `offers`, so memoize `offers`. The worker answers in order, so a late answer never replaces a newer one.
  */
-export function useJudged<O extends Offer>(offers: readonly O[]): readonly O[] | null {
+export function useCheckedOffers<O extends Offer>(offers: readonly O[]): readonly O[] | null {
   const page = usePage();
   const [judged, setJudged] = useState<readonly O[] | null>(null);
   useEffect(() => {
     const take = (next: readonly O[]) => setJudged((last) => (samePlain(last, next) ? last : next));
     const ask = () => {
-      if (page.store.getState().phase === 'ready') judge(page, offers).then(take, page.crashed);
+      if (page.store.getState().phase === 'ready') checkOffers(page, offers).then(take, page.crashed);
     };
     ask();
     return page.store.subscribe(({ shown }, before) => {

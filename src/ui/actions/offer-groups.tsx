@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { Offer } from '../offers/offer.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { groupOffers, menuWords } from './group-offers.ts';
+import { groupOffers, menuStrings } from './group-offers.ts';
 import { OfferItem, useOfferRows } from './offer-items.tsx';
 import './offer-groups.css';
 
@@ -36,7 +36,7 @@ export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame
         ))}
       </div>
       <p className="offer-in-full" aria-hidden="true">
-        {offer === undefined ? menuWords().hint : named(offer.words)}
+        {offer === undefined ? menuStrings().hint : named(offer.words)}
         {offer !== undefined && <span className="text-warn">{named(offer.impossible)}</span>}
       </p>
     </>

@@ -1,11 +1,11 @@
 import { Fragment, useState } from 'react';
-import { formerWords } from '../offers/former-words.ts';
+import { formerLabel } from '../offers/former-words.ts';
 import { isReady, type Offer } from '../offers/offer.ts';
 import { isRedundant } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { useJudged } from './judge.ts';
+import { useCheckedOffers } from './judge.ts';
 import { takeOffer } from './take-offer.ts';
 
 export interface OfferRow {
@@ -19,7 +19,7 @@ export interface OfferRow {
 export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
   const { store } = usePage();
   const [offers] = useState(given);
-  const judged = useJudged(offers);
+  const judged = useCheckedOffers(offers);
   const [{ frame }] = useState(() => store.getState());
   return offers.map((offer, i) => ({
     key: JSON.stringify(offer.action) + offer.words,
@@ -65,7 +65,7 @@ export function OfferItem({
   const isShort = shortName !== undefined;
   const data = {
     'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
-    'data-formerly': named(formerWords(offer)),
+    'data-formerly': named(formerLabel(offer)),
   };
   const reason = isRefused && (
     <span className={isShort ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { type Draft, formatAction } from '../../scenario/actions/index.ts';
+import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { TOOLS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
@@ -9,7 +9,7 @@ import { isRedundant } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
-import { canExplain, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
+import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
 import { DRAWN_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
@@ -17,7 +17,7 @@ import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
-import { LANGUAGES, say, tellStory } from '../strings/index.ts';
+import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { ChoiceList } from './choice-list.tsx';
 import { type Choice, choiceOf, declaredChoices } from './choices.ts';
 import { takeOffer } from './take-offer.ts';
@@ -39,7 +39,7 @@ export function Palette() {
 function questionsOf({ store, controller }: Page): (readonly [words: string, run: () => void])[] {
   const { frame, cursor } = store.getState();
   const { explainSlowest, explainLag } = say.story.chart;
-  if (!canExplain(store.getState())) return [];
+  if (!canOpenWaterfall(store.getState())) return [];
   const write = [explainSlowest, () => void explainSlowestWrite(controller, 0, cursor)] as const;
   const lag = [explainLag, () => void explainWorstLag(controller, 0, cursor, null)] as const;
   return frame?.outcome.delivery.length === 0 ? [write] : [write, lag];
@@ -53,7 +53,7 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     close();
     takeOffer(page, offer);
   };
-  const ask = (action: Draft) => store.setState({ paletteOpen: false, asking: { action } });
+  const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
   const plain = (group: Choice['group'], words: string, hint: string, run: () => void): Choice => ({
     words,
     hint,
@@ -108,7 +108,7 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
           ),
         )),
     ...libraryList().map((story) =>
-      plain('stories', tellStory(story.id, story.title), story.id, () => page.openStory(story.id)),
+      plain('stories', translateStory(story.id, story.title), story.id, () => page.openStory(story.id)),
     ),
     plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
       toggleDock(controller),

@@ -6,10 +6,10 @@ import { verbsFor } from '../narration/design-verbs/table.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Highlights } from '../narration/highlights.ts';
 import { narrate } from '../narration/narrate.ts';
-import { chosenRegion, nameOfVerb, verbsOf } from '../narration/verbs.ts';
+import { chosenRegion, nameOfVerb, defaultVerbs } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { actTogether } from '../state/act-alone.ts';
+import { applyClickActions } from '../state/act-alone.ts';
 import { shownDesign } from '../state/composition.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
@@ -23,7 +23,7 @@ const STRIDE_US = 10_000;
  * True if the user's last change of a Region may still be under way. A change takes milliseconds, but slow motion stretches that to
  * seconds.
  */
-export function isChanging(episode: Episode | null, now: number): boolean {
+export function isRegionChanging(episode: Episode | null, now: number): boolean {
   const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
   return last !== undefined && 'region' in last && now - last.at < UNDER_WAY_US;
 }
@@ -40,7 +40,7 @@ export function verbsIn(
   const { scenario, frame, selection, lastRegion, changefeed } = state;
   if (scenario === null || frame === null) return { shown: [], more: [] };
   const region = chosenRegion(frame, selection, lastRegion);
-  const usual = verbsOf(frame, region, selection, transfer, willWait);
+  const usual = defaultVerbs(frame, region, selection, transfer, willWait);
   const shown = verbsFor(shownDesign(state), { scenario, frame, selection, changefeed, region, usual });
   const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
@@ -100,7 +100,7 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   let verb = verbIn(store.getState(), id);
   for (
     let at = store.getState().cursor;
-    verb?.action === null && isChanging(store.getState().episode, at);
+    verb?.action === null && isRegionChanging(store.getState().episode, at);
     at += STRIDE_US
   ) {
     await controller.seek(at + STRIDE_US);
@@ -117,6 +117,6 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
-  await actTogether(controller, action, verb.also, needsTestWrite(store.getState()));
+  await applyClickActions(controller, action, verb.also, needsTestWrite(store.getState()));
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

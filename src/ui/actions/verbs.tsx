@@ -10,9 +10,9 @@ import { ICONS } from './verb-icons.tsx';
 import { isDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 
-const ActionsList = late(async () => (await import('./actions-list.tsx')).ActionsList);
+const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);
 
 /** The four verb buttons, in fixed positions, and a More menu with all other actions. The verbs in `more` come first in that menu. */
 export function Verbs({

@@ -1,7 +1,7 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { parseRecordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
@@ -10,10 +10,10 @@ import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
 
 /** Formats a statement about a cause, with servers, zones and accounts named as on the stage. */
-export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
+export function describeCause(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
-  const words = withStageNames(withNodeNames(tell(named)));
+  const words = withDisplayNames(withNodeNames(tell(named)));
   return withZoneNames(withAccountNames(words), frame);
 }
 
@@ -36,7 +36,7 @@ export function withNodeNames(words: string): string {
  * Returns the links of a view's chain of delays within its own cluster, then the root cause. A root cause that is itself a view is left
  * out, since it would repeat the last link.
  */
-export function viewChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
+export function viewDelayChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));
   return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];
 }

@@ -1,11 +1,11 @@
 /** An item of a row that may be dropped when space runs out. Items of the lowest rank are kept longest. */
-export interface Fitted {
+export interface RankedItem {
   readonly px: number;
   readonly rank: number;
 }
 
 /** Returns the items that fit into `roomPx`, chosen by rank, in their original order. */
-export function fitting<T extends Fitted>(all: readonly T[], roomPx: number): readonly T[] {
+export function itemsThatFit<T extends RankedItem>(all: readonly T[], roomPx: number): readonly T[] {
   const kept = new Set<T>();
   let left = roomPx;
   for (const each of all.toSorted((a, b) => a.rank - b.rank)) {

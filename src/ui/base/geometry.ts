@@ -40,6 +40,6 @@ export function clamp(value: number, low: number, high: number): number {
 /** Below this width the chart goes under the stage. `story.css` has the same breakpoint. */
 export const PHONE_PX = 700;
 
-export function grown({ x, y, w, h }: Rect, by: number): Rect {
+export function inflateRect({ x, y, w, h }: Rect, by: number): Rect {
   return rect(x - by, y - by, w + 2 * by, h + 2 * by);
 }

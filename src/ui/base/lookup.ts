@@ -30,7 +30,7 @@ export function storeZones({ azs: zones, stores }: Frame): Frame['azs'] {
   );
 }
 
-export const hibernating: (rows: Frame['peers']) => ReadonlySet<RegionId> = memo(
+export const hibernatingRegions: (rows: Frame['peers']) => ReadonlySet<RegionId> = memo(
   (rows) => new Set(rows.flatMap(({ region, note }) => (note === 'hibernated' ? [region] : []))),
 );
 
@@ -70,7 +70,7 @@ export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority:
 }
 
 /** Returns how many replicas of a Region vote; null if the Region is gone. */
-export function votersOf({ regions }: Frame, id: RegionId): number | null {
+export function voterCountOf({ regions }: Frame, id: RegionId): number | null {
   const region = regionsById(regions).get(id);
   return region === undefined ? null : region.stores.length - (region.learners ?? 0);
 }

@@ -19,7 +19,7 @@ export interface Stroke {
   readonly dashes?: readonly number[];
 }
 
-export interface Lettering {
+export interface TextStyle {
   readonly colour: string;
   /** The font size in pixels on a page of 1440 × 900. */
   readonly size?: number;
@@ -30,26 +30,26 @@ export interface Lettering {
   readonly halo?: string;
 }
 
-function fontOf({ unit }: Pen, { size = 13, weight = 400, mono = false }: Lettering): Font {
+function fontOf({ unit }: Pen, { size = 13, weight = 400, mono = false }: TextStyle): Font {
   return { px: Math.max(11, Math.round(size * unit * 2) / 2), weight, mono };
 }
 
-export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
+export function widthOf(pen: Pen, words: string, lettering: TextStyle): number {
   return textWidth(words, fontOf(pen, lettering));
 }
 
 /** Returns the height of the glyphs, without line spacing. The height is that of Chinese glyphs, which are the tallest. */
-export function heightOf(pen: Pen, lettering: Lettering): number {
+export function heightOf(pen: Pen, lettering: TextStyle): number {
   return 0.9 * fontOf(pen, lettering).px;
 }
 
 /** As much of `words` as fits into `width`, with an ellipsis. */
-export function shortened(pen: Pen, words: string, width: number, lettering: Lettering): string {
+export function shortened(pen: Pen, words: string, width: number, lettering: TextStyle): string {
   return fit(words, fontOf(pen, lettering), width);
 }
 
 /** Draws one line of text, vertically centred on `y`. */
-export function write(pen: Pen, words: string, x: number, y: number, lettering: Lettering): void {
+export function drawText(pen: Pen, words: string, x: number, y: number, lettering: TextStyle): void {
   const { ctx } = pen;
   ctx.font = cssFont(fontOf(pen, lettering));
   ctx.textAlign = lettering.align ?? 'left';
@@ -65,7 +65,7 @@ export function write(pen: Pen, words: string, x: number, y: number, lettering: 
 }
 
 /** Draws text on a filled pill whose right edge is at `right`. */
-export function pill(pen: Pen, words: string, right: number, y: number): void {
+export function drawPill(pen: Pen, words: string, right: number, y: number): void {
   const { ctx, colours, unit } = pen;
   const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;
   const h = Math.max(17, 22 * unit);
@@ -73,17 +73,17 @@ export function pill(pen: Pen, words: string, right: number, y: number): void {
   roundRect(ctx, { x: right - w, y: y - h / 2, w, h }, h);
   ctx.fillStyle = colours.accent;
   ctx.fill();
-  write(pen, words, right - h / 2, y, lettering);
+  drawText(pen, words, right - h / 2, y, lettering);
 }
 
-export function trace({ ctx }: Pen, points: readonly Point[]): void {
+export function tracePath({ ctx }: Pen, points: readonly Point[]): void {
   ctx.beginPath();
   for (const { x, y } of points) ctx.lineTo(x, y);
 }
 
 export function stroke(pen: Pen, points: readonly Point[], { colour, width = 1, dashes = [] }: Stroke): void {
   const { ctx } = pen;
-  trace(pen, points);
+  tracePath(pen, points);
   ctx.setLineDash([...dashes]);
   ctx.lineJoin = 'round';
   ctx.lineWidth = width;
@@ -92,7 +92,7 @@ export function stroke(pen: Pen, points: readonly Point[], { colour, width = 1, 
   ctx.setLineDash([]);
 }
 
-export function level(pen: Pen, from: number, to: number, y: number, style: Stroke): void {
+export function horizontalLine(pen: Pen, from: number, to: number, y: number, style: Stroke): void {
   stroke(
     pen,
     [from, to].map((x) => ({ x, y })),
@@ -100,7 +100,7 @@ export function level(pen: Pen, from: number, to: number, y: number, style: Stro
   );
 }
 
-export function upright(pen: Pen, x: number, from: number, to: number, style: Stroke): void {
+export function verticalLine(pen: Pen, x: number, from: number, to: number, style: Stroke): void {
   stroke(
     pen,
     [from, to].map((y) => ({ x, y })),
@@ -108,7 +108,7 @@ export function upright(pen: Pen, x: number, from: number, to: number, style: St
   );
 }
 
-export function dot(
+export function drawDot(
   { ctx }: Pen,
   { x, y }: Point,
   radius: number,
@@ -128,7 +128,7 @@ export function dot(
 }
 
 /** Paints with less opacity. */
-export function faded({ ctx }: Pen, opacity: number, paint: () => void): void {
+export function withOpacity({ ctx }: Pen, opacity: number, paint: () => void): void {
   const before = ctx.globalAlpha;
   ctx.globalAlpha = before * opacity;
   paint();

@@ -100,7 +100,7 @@ export function flightOf(ref: EntityRef | null, frame: Frame): FlightRow | null 
  * False if the reference names a Region or a store that the frame no longer has. Other references, such as messages, always count as
  * present.
  */
-export function stillThere(ref: EntityRef, frame: Frame): boolean {
+export function existsInFrame(ref: EntityRef, frame: Frame): boolean {
   const region = regionOf(ref);
   if (region !== null) return frame.regions.some((row) => row.id === region);
   const store = storeOf(ref);

@@ -2,7 +2,7 @@ import { clamp } from './geometry.ts';
 import type { Size } from './geometry.ts';
 
 /** The drawing area of a picture: its size, and the size of its labels. */
-export interface Sheet extends Size {
+export interface DrawingArea extends Size {
   /** The font size of a label in pixels, which is the unit of all layouts. */
   readonly em: number;
   /** False for a thumbnail, which has no room for labels. */
@@ -12,6 +12,6 @@ export interface Sheet extends Size {
 /** The largest font size of a picture's labels, in pixels. A picture reaches it in full-screen mode. */
 export const EM_MAX = 30;
 
-export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {
+export function drawingAreaOf({ w, h }: Size, hasLabels: boolean): DrawingArea {
   return { w, h, hasLabels, em: hasLabels ? clamp(Math.min(w / 35, h / 21), 11, EM_MAX) : w / 30 };
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { excerpt } from '../../model/excerpt.ts';
-import { asBalance, short } from './short.ts';
+import { asBalance, shortValue } from './short.ts';
 
 test.each([
   ['vd-t003k0000=12........…', '#12'],
@@ -10,7 +10,7 @@ test.each([
   ['wait...', 'wait...'],
   ['a value that goes on', 'a value that go…'],
 ])('%s is shown as %s', (value, shown) => {
-  expect(short(value)).toBe(shown);
+  expect(shortValue(value)).toBe(shown);
 });
 
 test('two different values never look the same, also after a violation has cut them', () => {
@@ -21,9 +21,9 @@ test('two different values never look the same, also after a violation has cut t
       fc.pre(endA !== endB);
       const [a, b] = [start + endA, start + endB];
       const [cutA, cutB] = [excerpt(a, 24, [b]), excerpt(b, 24, [a])];
-      expect(short(a, [b])).not.toBe(short(b, [a]));
+      expect(shortValue(a, [b])).not.toBe(shortValue(b, [a]));
       expect(cutA).not.toBe(cutB);
-      expect(short(cutA, [cutB])).not.toBe(short(cutB, [cutA]));
+      expect(shortValue(cutA, [cutB])).not.toBe(shortValue(cutB, [cutA]));
     }),
     { seed: 1, numRuns: 2_000 },
   );

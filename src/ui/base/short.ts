@@ -1,8 +1,8 @@
-import { differ, excerpt, isInnerExcerpt } from '../../model/excerpt.ts';
+import { textsDiffer, excerpt, isInnerExcerpt } from '../../model/excerpt.ts';
 import { withoutPadding } from '../strings/format.ts';
 
 /** Shortens a value to at most 17 characters, chosen to distinguish it from the `others` that are shown with it. */
-export function short(value: string, others: readonly (string | null)[] = []): string {
+export function shortValue(value: string, others: readonly (string | null)[] = []): string {
   // A violation may quote an excerpt from the middle of this value. Then the value is shown as that excerpt everywhere.
   const parts = others.flatMap((other) => (other !== null && isInnerExcerpt(other, value) ? other : []));
   const [part = value] = value.startsWith('…') ? [] : parts.sort((a, b) => b.length - a.length);
@@ -16,7 +16,9 @@ export function short(value: string, others: readonly (string | null)[] = []): s
  */
 export function asBalance(value: string, others: readonly string[]): string | null {
   const read = (text: string) => /^(?:balance|amount)=(-?\d+)(?: |$)/.exec(text)?.[1] ?? null;
-  return others.some((other) => differ(other, value) && read(other) === read(value)) ? null : read(value);
+  return others.some((other) => textsDiffer(other, value) && read(other) === read(value))
+    ? null
+    : read(value);
 }
 
 /** Shortens a key, which can be kilobytes long, to at most 32 characters that distinguish it from the `others`. */

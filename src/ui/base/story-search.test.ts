@@ -3,9 +3,9 @@ import { must } from '../../base/assert.ts';
 import { CATALOGUE } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from '../../scenario/library/keywords.ts';
-import { speak } from '../strings/index.ts';
+import { loadLanguage } from '../strings/index.ts';
 import { KEYWORDS_ZH } from '../strings/zh/keywords.ts';
-import { searchInPage } from './story-search.ts';
+import { localizedStorySearch } from './story-search.ts';
 
 const SUBJECTS = {
   同步延迟: 'resolved-ts',
@@ -33,7 +33,7 @@ const SUBJECTS = {
   'Kafka 去重': 'mq-consumer',
 };
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test('every keyword that has Chinese names is a keyword of a story or a topic', () => {
   const keywords = new Set([
@@ -44,8 +44,8 @@ test('every keyword that has Chinese names is a keyword of a story or a topic', 
 });
 
 test('the community’s words find a story on their subject among the first five', async () => {
-  await speak('zh');
-  const search = searchInPage();
+  await loadLanguage('zh');
+  const search = localizedStorySearch();
   for (const [query, id] of Object.entries(SUBJECTS)) {
     const first = search(query).slice(0, 5);
     expect.soft(first, query).toContainEqual(expect.objectContaining({ id, isPartial: false }));
@@ -53,8 +53,8 @@ test('the community’s words find a story on their subject among the first five
 });
 
 test('a match shows the keyword in the language that it was typed in', async () => {
-  await speak('zh');
-  const search = searchInPage();
+  await loadLanguage('zh');
+  const search = localizedStorySearch();
   const by = (query: string) => search(query).find(({ id }) => id === 'zombie-writer')?.by;
   expect([by('脑裂'), by('split brain')]).toEqual(['脑裂', 'split brain']);
 });

@@ -1,4 +1,4 @@
-import { lettersOf } from '../strings/format.ts';
+import { widthInLetters } from '../strings/format.ts';
 
 /** A font in which text is measured. All text is measured through this module, whether on a canvas, in SVG or in HTML. */
 
@@ -36,7 +36,7 @@ export function cssFont({ px, weight = 400, mono = false }: Font): string {
 }
 
 export function textWidth(text: string, font: Font): number {
-  if (ruler === null) return lettersOf(text) * LETTER_EM * font.px;
+  if (ruler === null) return widthInLetters(text) * LETTER_EM * font.px;
   const measured = font.tabular === true ? text.replaceAll(/\d/g, '4') : text;
   const key = `${font.px} ${font.weight} ${font.mono} ${measured}`;
   const known = widths.get(key);

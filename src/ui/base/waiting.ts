@@ -2,7 +2,7 @@ import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 
 /** Returns the writes that are waiting at the journal's end, oldest first. Some may have been answered since then. */
-export function waitingIn(journal: JournalWindow | null): readonly WriteRow[] {
+export function waitingWritesIn(journal: JournalWindow | null): readonly WriteRow[] {
   return (
     journal?.writes.filter(
       (write) => write.until === null && latencyOf(write, journal.to) > journal.waitsUs,

@@ -1,15 +1,15 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Drawn, Halves } from './run-both.ts';
+import type { RunIllustration, BreakSides } from './run-both.ts';
 import { say } from '../strings/index.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
-import { LinePicture } from './line-picture.tsx';
+import { WaitChainPicture } from './line-picture.tsx';
 import './breaking.css';
 
 /** Shows the run with the rule beside the run without it. `share` is how much has been played, from 0 to 1; the verdicts appear at 1. */
-export function BothRuns({ halves, share }: { halves: Halves; share: number }) {
+export function BothRuns({ halves, share }: { halves: BreakSides; share: number }) {
   return (
     <div className="breaking-sides" data-playing={share < 1 || undefined}>
       <Side side="safe" {...{ halves, share }} />
@@ -24,7 +24,7 @@ function Side({
   share,
 }: {
   side: 'safe' | 'broken';
-  halves: Halves;
+  halves: BreakSides;
   share: number;
 }): ReactNode {
   const isSafe = side === 'safe';
@@ -58,7 +58,7 @@ function CauseMark({
   share,
   isBroken,
 }: {
-  cause: Drawn;
+  cause: RunIllustration;
   share: number;
   isBroken: boolean;
 }): ReactNode {
@@ -68,6 +68,6 @@ function CauseMark({
       return picture !== undefined && <SubjectPicture picture={picture} />;
     }
     case 'line':
-      return <LinePicture legs={cause.legs} isStuck={isBroken} />;
+      return <WaitChainPicture legs={cause.legs} isStuck={isBroken} />;
   }
 }

@@ -2,27 +2,27 @@ import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { openHunt, showBroken } from '../state/navigate.ts';
+import { openHunt, showBrokenRule } from '../state/navigate.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
 import { ruleById } from '../state/rules.ts';
-import { keptFor } from '../state/viewpoint.ts';
+import { choicesKeptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import type { Both, Halves } from './run-both.ts';
+import type { BreakResult, BreakSides } from './run-both.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellRule, tellStory } from '../strings/index.ts';
-import { unitStyle, useVenue } from '../widgets/use-venue.ts';
+import { say, translateRule, translateStory } from '../strings/index.ts';
+import { unitStyle, useDisplayMode } from '../widgets/use-venue.ts';
 import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { BothRuns } from './both-runs.tsx';
 import { LeaveButton, NextButton } from './foot-buttons.tsx';
-import { runAbout, useBoth, useReady, type BothState } from './use-both.ts';
+import { openScenarioFor, useBreakResult, useReportReady, type BreakState } from './use-both.ts';
 import { PAUSED } from '../state/playback.ts';
 import type { Fork } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ForkView } from './fork/fork-view.tsx';
-import { words } from './fork/tell-fork.ts';
+import { forkStrings } from './fork/tell-fork.ts';
 import { headlineOf } from './headline.ts';
 import { useFork } from './fork/use-fork.ts';
 
@@ -43,17 +43,17 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const given = ruleById(id);
   // Playback pauses, but a running seek continues, so that Back finds the run at the seek's target.
   useEffect(() => page.store.setState(PAUSED), [page, given]);
-  const state = useBoth(given);
+  const state = useBreakResult(given);
   const both = 'both' in state ? state.both : null;
   const halves = playable(both);
   const rule = both === null ? given : both.rule;
   const search = useFork(both);
   const fork = typeof search === 'number' ? null : search;
-  useReady(id, both === null ? !('share' in state) : fork !== null);
+  useReportReady(id, both === null ? !('share' in state) : fork !== null);
   const { share, again } = usePlayed(halves);
-  const open = useUi((all) => runAbout(all, given));
+  const open = useUi((all) => openScenarioFor(all, given));
   const ownCaption = useUi((all) => all.ownCaption);
-  const venue = useVenue();
+  const venue = useDisplayMode();
   const story = open ?? libraryDoc(given?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // Opening the broken run adds an entry to the browser's history, so that Back returns to this screen and then to the visitor's own run.
@@ -61,10 +61,10 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
     if (both === null) return;
     const { scenario, damage } = both;
     if (given === null) {
-      showBroken(page.store, null);
+      showBrokenRule(page.store, null);
       return page.controller.seek(at ?? damage.at);
     }
-    const kept = keptFor(scenario, page.store.getState());
+    const kept = choicesKeptFor(scenario, page.store.getState());
     await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
     if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
   };
@@ -89,7 +89,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
           <p>
             {rule !== null && (
               <>
-                <strong>{say.breaking.ruleOff}</strong> {fork === null && tellRule(rule)}{' '}
+                <strong>{say.breaking.ruleOff}</strong> {fork === null && translateRule(rule)}{' '}
                 <code>{rule.id}</code>{' '}
               </>
             )}
@@ -144,7 +144,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
       {halves !== null && <BothRuns halves={halves} share={share} />}
       {typeof search === 'number' ? (
         <label className="breaking-search">
-          {words().searching}
+          {forkStrings().searching}
           <progress value={search} className="breaking-progress" />
         </label>
       ) : (
@@ -155,17 +155,22 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
 }
 
 /** Returns the two runs if they are animated. A chain of waits is a still picture, so its verdicts appear at once. */
-function playable(both: Both | null): Halves | null {
+function playable(both: BreakResult | null): BreakSides | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;
 }
 
 function Header({ story, rule }: { story: ScenarioDoc | null; rule: string }) {
-  const title = tellStory(story?.id, story?.title ?? '');
+  const title = translateStory(story?.id, story?.title ?? '');
   return <HeaderBar title={title} reportsOf={bugShownBy(story?.id, rule)?.story} />;
 }
 
-function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null, hasRule: boolean): string {
+function captionOf(
+  state: BreakState,
+  story: ScenarioDoc | null,
+  fork: Fork | null,
+  hasRule: boolean,
+): string {
   const { failed, working, searching, held, unbroken } = say.breaking;
   if ('error' in state) return failed(state.error);
   if ('share' in state) return hasRule ? working : searching;
@@ -174,7 +179,7 @@ function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | nul
 }
 
 /** Plays both runs together, from just before they diverge up to the violation. With reduced motion it jumps to the end. */
-function usePlayed(halves: Halves | null): { share: number; again: () => void } {
+function usePlayed(halves: BreakSides | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);
   const [part, setPart] = useState(0);

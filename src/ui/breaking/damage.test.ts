@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { ms, traceOf, violationOf } from '../../model/fork-testing.ts';
 import { outcomeWith } from '../../model/testing.ts';
-import { damageOf, fullAt, isPrevented, isSettled, lostWritesIn, violationsOf } from './damage.ts';
+import {
+  violationToShow,
+  fullExtentAt,
+  isPrevented,
+  isFinalChoice,
+  lostWritesIn,
+  violationsOf,
+} from './damage.ts';
 
 const READ = violationOf(10, 'linearizability.read');
 const rows = (more: number) => violationOf(10, 'checkpoint-soundness.lacks', 'cf', 50, 'a', 40, null, more);
@@ -16,38 +23,38 @@ describe('the violation that the screen shows', () => {
   test.each(BY_RANK.map((each, i) => [each.says[0], i] as const))(
     'is %s rather than any that a user notices less',
     (_, i) => {
-      expect(damageOf(BY_RANK.slice(i).toReversed(), ['election-safety'])).toBe(BY_RANK[i]);
+      expect(violationToShow(BY_RANK.slice(i).toReversed(), ['election-safety'])).toBe(BY_RANK[i]);
     },
   );
 
   test("is a target's wrong table rather than its wrong message", () => {
     const table = violationOf(20, 'target-contents.differs');
-    expect(damageOf([violationOf(10, 'target-contents.untrue'), table], [])).toBe(table);
+    expect(violationToShow([violationOf(10, 'target-contents.untrue'), table], [])).toBe(table);
   });
 
   test('is an internal invariant only if the rule guards it', () => {
-    expect(damageOf([TWO_LEADERS], ['linearizability'])).toBeNull();
+    expect(violationToShow([TWO_LEADERS], ['linearizability'])).toBeNull();
   });
 
   test('is a diverged log rather than another invariant, guarded or not', () => {
     const log = violationOf(20, 'state-machine-safety.other-command');
-    expect(damageOf([TWO_LEADERS, log], ['election-safety'])).toBe(log);
+    expect(violationToShow([TWO_LEADERS, log], ['election-safety'])).toBe(log);
   });
 
   test('is the one with most rows, and of equals the first', () => {
     const all = [rows(1), rows(7), rows(7), rows(3)];
-    expect(damageOf(all, [])).toBe(all[1]);
+    expect(violationToShow(all, [])).toBe(all[1]);
   });
 });
 
 test('the search for a violation ends at a wrong read, 3 s after a torn transaction, and otherwise goes on', () => {
-  expect([fullAt(READ), fullAt(TORN)]).toEqual([ms(10), ms(3010)]);
-  expect([isSettled(READ, ms(10)), isSettled(TORN, ms(3010))]).toEqual([true, true]);
-  expect([isSettled(TORN, ms(3009)), isSettled(rows(0), ms(9000)), isSettled(null, ms(9000))]).toEqual([
-    false,
-    false,
-    false,
-  ]);
+  expect([fullExtentAt(READ), fullExtentAt(TORN)]).toEqual([ms(10), ms(3010)]);
+  expect([isFinalChoice(READ, ms(10)), isFinalChoice(TORN, ms(3010))]).toEqual([true, true]);
+  expect([
+    isFinalChoice(TORN, ms(3009)),
+    isFinalChoice(rows(0), ms(9000)),
+    isFinalChoice(null, ms(9000)),
+  ]).toEqual([false, false, false]);
 });
 
 test('a rule prevents a violation unless the same check fails with it, at most a second later', () => {

@@ -2,13 +2,10 @@ import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { hasTwoNumbers } from '../causes/receipt-promises.ts';
-import { topicOf } from '../causes/receipt.ts';
-import { GRACE_US } from '../../model/fork.ts';
-import type { Harm } from '../../model/fork.ts';
-
-/** What a rule is there to prevent, as it happened. */
-export type Damage = Harm;
+import { isOrderViolation } from '../causes/receipt-promises.ts';
+import { receiptTopicOf } from '../causes/receipt.ts';
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
 
 /** The ranks of violations. The lower the rank, the better a violation shows what a rule is for. */
 const RANK = {
@@ -38,27 +35,27 @@ const SEEN = [
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
-  const topic = topicOf(says);
+  const topic = receiptTopicOf(says);
   if (says[0] === 'checkpoint-soundness.lacks') return RANK.rows;
   if (topic === 'copied-sum') return RANK.torn;
   if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
   if (SEEN.some((start) => says[0].startsWith(start))) return RANK.seen;
-  return hasTwoNumbers(says) ? RANK.numbers : RANK.inner;
+  return isOrderViolation(says) ? RANK.numbers : RANK.inner;
 }
 
 /** Returns the time that a run must reach for its receipt to show the violation's full extent. */
-export function fullAt({ at, says }: Damage): SimTime {
+export function fullExtentAt({ at, says }: TimedViolation): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
 /** True if no later violation could rank better than `found`, so that the search can stop. */
-export function isSettled(found: Damage | null, now: SimTime): boolean {
+export function isFinalChoice(found: TimedViolation | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
-  return rank === RANK.harm || (rank === RANK.torn && now >= fullAt(found));
+  return rank === RANK.harm || (rank === RANK.torn && now >= fullExtentAt(found));
 }
 
-export function violationsOf(records: readonly TraceRecord[]): Damage[] {
+export function violationsOf(records: readonly TraceRecord[]): TimedViolation[] {
   return records.flatMap(({ at, event }) =>
     event.kind === 'check.violated' ? [{ at, check: event.check, says: event.says }] : [],
   );
@@ -68,8 +65,8 @@ export function violationsOf(records: readonly TraceRecord[]): Damage[] {
  * True if the rule prevents a violation: the run with the rule, whose first violations are `remaining`, does not break the same check by
  * about the same time.
  */
-export function isPrevented({ check, at }: Damage, remaining: readonly Damage[]): boolean {
-  return !remaining.some((each) => each.check === check && each.at <= at + GRACE_US);
+export function isPrevented({ check, at }: TimedViolation, remaining: readonly TimedViolation[]): boolean {
+  return !remaining.some((each) => each.check === check && each.at <= at + VIOLATION_GRACE_US);
 }
 
 export function lostWritesIn({ damage }: Outcome): number {
@@ -82,7 +79,10 @@ const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-so
  * Chooses the violation to show: the most visible to a user, and of those the largest or else the first. An internal invariant counts only
  * if the rule guards it, or if logs have diverged.
  */
-export function damageOf(violations: readonly Damage[], guards: readonly string[]): Damage | null {
+export function violationToShow(
+  violations: readonly TimedViolation[],
+  guards: readonly string[],
+): TimedViolation | null {
   return (
     violations
       .filter(({ check, says }) => rankOf(says) < RANK.inner || guards.includes(check) || isOfLog(says))

@@ -2,13 +2,13 @@ import { samePlain } from '../../base/same.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { showBroken } from '../state/navigate.ts';
+import { showBrokenRule } from '../state/navigate.ts';
 import { bugShownBy } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
 import { ruleAfter } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { NextBug, PlayFixed } from '../widgets/real-bug.tsx';
+import { NextBugButton, PlayFixedButton } from '../widgets/real-bug.tsx';
 
 /**
  * Returns the real bug whose story is open, or null. From any other story, Next rule also passes through the bugs, so that it reaches every
@@ -28,9 +28,9 @@ export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
     ruleLeft: state.ruleLeft,
   }));
   if (bug !== null && (ruleLeft === rule?.id || samePlain({ ...scenario, commands }, libraryDoc(bug.story))))
-    return <PlayFixed bug={bug} />;
+    return <PlayFixedButton bug={bug} />;
   return (
-    <button type="button" className="btn" onClick={() => showBroken(store, null)} title="Esc">
+    <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">
       {rule === null ? say.breaking.backToRun : say.breaking.back}
     </button>
   );
@@ -40,9 +40,9 @@ export function NextButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
   const bug = useUi(openBug);
   if (rule === null) return null;
-  if (bug !== null) return <NextBug bug={bug} />;
+  if (bug !== null) return <NextBugButton bug={bug} />;
   return (
-    <button type="button" className="btn btn-ink" onClick={() => showBroken(store, ruleAfter(rule).id)}>
+    <button type="button" className="btn btn-ink" onClick={() => showBrokenRule(store, ruleAfter(rule).id)}>
       {say.breaking.next}
     </button>
   );

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../model/fork-testing.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { compared } from '../causes/receipt-data.ts';
-import { plainOf } from '../narration/markup.ts';
+import { equalityReceipt } from '../causes/receipt-data.ts';
+import { stripMarkup } from '../narration/markup.ts';
 import { headlineOf } from './headline.ts';
 import { bothWith, forkWith } from './testing.ts';
 
-const headline = (...given: Parameters<typeof bothWith>) => plainOf(headlineOf(bothWith(...given), null));
+const headline = (...given: Parameters<typeof bothWith>) => stripMarkup(headlineOf(bothWith(...given), null));
 
 test('the headline blames the rule, unless there is none or the run fails with it too', () => {
   expect(headline()).toMatch(/^Without the rule, .*read/);
   expect(headline({ rule: null })).toMatch(/^In this run, .*read/);
-  expect(plainOf(headlineOf(bothWith(), forkWith([], { ending: 'harmed' })))).toBe(
+  expect(stripMarkup(headlineOf(bothWith(), forkWith([], { ending: 'harmed' })))).toBe(
     'This run fails with the rule, too.',
   );
 });
@@ -21,7 +21,7 @@ test('it counts the wrong rows, and gives a wrong sum beside the right one', () 
     headline({ receipt: { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } }),
   ).toContain('3 keys are wrong');
   const sums = (value: number) =>
-    compared({ label: 'upstreamSum', at: 0, value: 100 }, { label: 'copiedSum', at: 0, value });
+    equalityReceipt({ label: 'upstreamSum', at: 0, value: 100 }, { label: 'copiedSum', at: 0, value });
   expect(headline({ receipt: sums(90) })).toContain('90 where there are 100');
   expect(headline({ receipt: sums(100) })).toBe(headline());
 });

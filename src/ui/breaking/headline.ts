@@ -1,27 +1,32 @@
-import type { Fork, Harm } from '../../model/fork.ts';
+import type { Fork, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { say, tellCheck } from '../strings/index.ts';
-import { Quotes, unmarked } from './fork/quotes.ts';
-import type { Both } from './run-both.ts';
+import { say, translateCheck } from '../strings/index.ts';
+import { KeyValueFormatter, stripQuoteMarks } from './fork/quotes.ts';
+import type { BreakResult } from './run-both.ts';
 
 /** Returns one sentence that says what went wrong. `fork` arrives later, and may show that the rule does not help. */
-export function headlineOf(both: Both, fork: Fork | null): string {
+export function headlineOf(both: BreakResult, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
-  const damage = damageWords(both, new Quotes(both, fork));
+  const damage = damageWords(both, new KeyValueFormatter(both, fork));
   if (both.rule === null) return inSpite(damage);
   return fork?.ending === 'harmed' ? failsAnyway : lacking(damage);
 }
 
-function damageWords({ scenario, damage, lostWrites, receipt, guarantee }: Both, quotes: Quotes): string {
+function damageWords(
+  { scenario, damage, lostWrites, receipt, guarantee }: BreakResult,
+  quotes: KeyValueFormatter,
+): string {
   if (lostWrites > 0) return say.breaking.writesLost(lostWrites, disksLostIn(scenario, damage));
   if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
   if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
     return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
-  return say.damage(damage.says, tellCheck(damage.check, guarantee), (key) => unmarked(quotes.key(key)));
+  return say.damage(damage.says, translateCheck(damage.check, guarantee), (key) =>
+    stripQuoteMarks(quotes.key(key)),
+  );
 }
 
 /** Returns how many stores had lost their disks by the last unsafe recovery before the violation. */
-function disksLostIn({ commands }: ScenarioDoc, damage: Harm): number {
+function disksLostIn({ commands }: ScenarioDoc, damage: TimedViolation): number {
   const last = commands.findLastIndex((each) => each.do === 'removeFailedStores' && each.at <= damage.at);
   return new Set(commands.flatMap((each, i) => (each.do === 'loseDisk' && i < last ? each.store : []))).size;
 }

@@ -1,14 +1,14 @@
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** Shows the chain of waits from a changefeed's checkpoint down through everything that it waits for. */
-export function LinePicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
+export function WaitChainPicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
   return (
     <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
       {legs.map((says) => (
-        <li key={says.join()}>{withStageNames(tell(says))}</li>
+        <li key={says.join()}>{withDisplayNames(tell(says))}</li>
       ))}
     </ol>
   );

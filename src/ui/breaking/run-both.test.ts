@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { GUARDED_RULES, withRule } from '../../scenario/rules/index.ts';
 import { EngineHost } from '../../worker/host.ts';
-import { advanceTo, findDamage, kindsToBreak, runBoth } from './run-both.ts';
+import { advanceTo, findViolation, traceKindsNeeded, runWithAndWithout } from './run-both.ts';
 
 const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
 const RULE = must(
@@ -46,7 +46,7 @@ describe('the search for a violation', () => {
   ) {
     const { clock, engine } = scripted(violations, end);
     const shares: number[] = [];
-    const found = await findDamage(
+    const found = await findViolation(
       engine,
       { ...STORY, untilUs: ms(1200) },
       ['election-safety'],
@@ -81,10 +81,10 @@ describe('the search for a violation', () => {
 
 test("a log's records are kept only where no workload would flood them", () => {
   const busy = must(libraryDoc('first-light'), 'the story');
-  expect(kindsToBreak({ ...busy, workload: [] })).toEqual(
-    expect.arrayContaining([...kindsToBreak(busy), 'raft.appended']),
+  expect(traceKindsNeeded({ ...busy, workload: [] })).toEqual(
+    expect.arrayContaining([...traceKindsNeeded(busy), 'raft.appended']),
   );
-  expect(kindsToBreak(busy)).not.toContain('raft.appended');
+  expect(traceKindsNeeded(busy)).not.toContain('raft.appended');
 });
 
 describe('both runs of a story with three requests', () => {
@@ -97,7 +97,7 @@ describe('both runs of a story with three requests', () => {
         close: () => open--,
       });
     };
-    const result = await runBoth(start, rule, scenario, (share) => shares.push(share));
+    const result = await runWithAndWithout(start, rule, scenario, (share) => shares.push(share));
     expect(open, 'engines left open').toBe(0);
     expect([0, ...shares, 1]).toEqual([0, ...shares, 1].sort((a, b) => a - b));
     if (!result.ok) throw new Error(result.error);

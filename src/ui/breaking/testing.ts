@@ -1,17 +1,17 @@
 import { must } from '../../base/assert.ts';
 import { ms, violationOf } from '../../model/fork-testing.ts';
-import type { Card, Fork } from '../../model/fork.ts';
+import type { EventCard, Fork } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { GUARDED_RULES } from '../../scenario/rules/index.ts';
-import type { ToldBar, ToldHistory, ToldMark } from './fork/history/tell-history.ts';
-import type { Both } from './run-both.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './fork/history/tell-history.ts';
+import type { BreakResult } from './run-both.ts';
 
 /** Hand-made explanations. All times are given in ms. Tests only. */
 
 const STALE_READ = violationOf(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
 
-export function forkWith(cards: readonly Card[], more: Partial<Fork> = {}): Fork {
+export function forkWith(cards: readonly EventCard[], more: Partial<Fork> = {}): Fork {
   const needs = { all: [], commands: [], isProved: true };
   return {
     cards,
@@ -25,7 +25,10 @@ export function forkWith(cards: readonly Card[], more: Partial<Fork> = {}): Fork
   };
 }
 
-export function bothWith(more: Partial<Both> = {}, commands: readonly ScenarioCommand[] = []): Both {
+export function bothWith(
+  more: Partial<BreakResult> = {},
+  commands: readonly ScenarioCommand[] = [],
+): BreakResult {
   return {
     scenario: { ...must(libraryDoc('one-write'), 'the story'), commands },
     rule: must(
@@ -45,7 +48,12 @@ export function bothWith(more: Partial<Both> = {}, commands: readonly ScenarioCo
   };
 }
 
-export function barOf(lane: string, from: number, to: number | null, more: Partial<ToldBar> = {}): ToldBar {
+export function barOf(
+  lane: string,
+  from: number,
+  to: number | null,
+  more: Partial<LabelledBar> = {},
+): LabelledBar {
   return {
     lane,
     from: ms(from),
@@ -58,7 +66,7 @@ export function barOf(lane: string, from: number, to: number | null, more: Parti
 }
 
 /** Steps at 100, 200 and 300 ms on the lanes `store-1`, `store-2` and `store-1`, and the violation at the last of them. */
-export function historyWith(more: Partial<ToldHistory> = {}): ToldHistory {
+export function historyWith(more: Partial<LabelledHistory> = {}): LabelledHistory {
   const lanes = ['store-1', 'store-2'].map((id) => ({ id, name: id }));
   const moments = [0, 1, 2].map((card) => ({
     at: ms(100 * (card + 1)),
@@ -69,7 +77,7 @@ export function historyWith(more: Partial<ToldHistory> = {}): ToldHistory {
 }
 
 /** The mark of one of the three steps of `historyWith`. */
-export function markOf(card: number, more: Partial<ToldMark> = {}): ToldMark {
+export function markOf(card: number, more: Partial<LabelledMark> = {}): LabelledMark {
   const { at, process } = must(historyWith().moments[card], 'a step');
   return { lane: process, at, card, look: 'event', label: '', bar: null, ...more };
 }

@@ -1,55 +1,55 @@
 import { useEffect, useState } from 'react';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withBatchEnd } from '../state/continuation.ts';
-import { runBoth } from './run-both.ts';
-import type { Both } from './run-both.ts';
+import { runWithAndWithout } from './run-both.ts';
+import type { BreakResult } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
 import { samePlain } from '../../base/same.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { isAbout, withAndWithout } from '../../scenario/rules/with-and-without.ts';
+import { isScenarioForRule, withAndWithoutRule } from '../../scenario/rules/with-and-without.ts';
 import type { UiState } from '../state/store.ts';
 
-export type BothState =
+export type BreakState =
   | { readonly share: number }
-  | { readonly both: Both | null }
+  | { readonly both: BreakResult | null }
   | { readonly error: string };
 
 /** The last result, so that returning from a card computes nothing again. */
-let last: { readonly key: unknown; readonly both: Both | null } | null = null;
+let last: { readonly key: unknown; readonly both: BreakResult | null } | null = null;
 
 /** Returns the open run's scenario if it is about the rule, or was opened for that rule; else null. */
-export function runAbout(
+export function openScenarioFor(
   { scenario, ruleLeft, huntLeft }: UiState,
   rule: RuleSpec | null,
 ): ScenarioDoc | null {
   if (scenario === null || rule === null) return scenario;
   // A scenario does not list a rule that is off by default, so the screen that opened the run decides.
   const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
-  return isAbout(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
+  return isScenarioForRule(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
 }
 
 /**
  * Computes the runs with and without the rule. They start from the open run, with the user's actions, if that is about the rule, and
  * otherwise from the rule's story. If `rule` is null, the rule is searched for in the open run.
  */
-export function useBoth(rule: RuleSpec | null): BothState {
+export function useBreakResult(rule: RuleSpec | null): BreakState {
   const page = usePage();
-  const [state, setState] = useState<BothState>({ share: 0 });
+  const [state, setState] = useState<BreakState>({ share: 0 });
   useEffect(() => {
     const work = new AbortController();
     const { signal } = work;
     const compute = async () => {
       const ui = page.store.getState();
       // A lesson uses the unchanged story, because the reader's commands may have removed the violation.
-      const isOpen = rule === null || (runAbout(ui, rule) !== null && ui.screen.kind === 'break');
+      const isOpen = rule === null || (openScenarioFor(ui, rule) !== null && ui.screen.kind === 'break');
       const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
       const scenario = isOpen ? withBatchEnd(await page.engine.document(), brokenAt) : libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
-      const key = rule === null ? [scenario] : [rule.id, withAndWithout(rule, scenario)];
+      const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
       if (last !== null && samePlain(last.key, key)) return setState({ both: last.both });
-      const done = await runBoth(
+      const done = await runWithAndWithout(
         () => page.startSpareEngine(signal),
         rule,
         scenario,
@@ -67,7 +67,7 @@ export function useBoth(rule: RuleSpec | null): BothState {
 }
 
 /** Reports to `idle()` that everything on a rule's screen has been computed. */
-export function useReady(rule: string, isReady: boolean): void {
+export function useReportReady(rule: string, isReady: boolean): void {
   const { store } = usePage();
   useEffect(() => {
     if (!isReady) return undefined;

@@ -6,24 +6,24 @@ import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/pre
 import { isPreset } from '../../scenario/layouts/presets.ts';
 import { CATALOGUE, GROUPS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { sentenceOf } from './sentence.ts';
+import { scenarioSentence } from './sentence.ts';
 import { BuilderSession } from './session.ts';
-import { beyond, MOMENTS_US } from './steps.ts';
-import { lettersOf, seconds } from '../strings/format.ts';
-import { WHY } from '../../scenario/link/viewpoint.ts';
+import { nextStepFrom, RUN_LENGTHS_US } from './steps.ts';
+import { widthInLetters, seconds } from '../strings/format.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { huntHere, showBroken, tryEveryFailure } from '../state/navigate.ts';
+import { huntHere, showBrokenRule, tryEveryFailure } from '../state/navigate.ts';
 import { isBroken } from '../state/rules.ts';
-import { RUN } from '../state/screen.ts';
+import { RUN_SCREEN } from '../state/screen.ts';
 import type { BuilderStart } from '../state/screen.ts';
-import { piecesOf, plainOf } from '../narration/markup.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { piecesOf, stripMarkup } from '../narration/markup.ts';
+import { say, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
-import { unitStyle, useVenue, useWindowSize } from '../widgets/use-venue.ts';
+import { unitStyle, useDisplayMode, useWindowSize } from '../widgets/use-venue.ts';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
-import { LoadCard } from './load-card.tsx';
+import { WorkloadCard } from './load-card.tsx';
 import { JsonSheet } from './sheets.tsx';
 import { Timeline } from './timeline.tsx';
 import { Zones } from './zones.tsx';
@@ -79,7 +79,7 @@ function WhyButton() {
     <button
       type="button"
       className="btn btn-ink max-sm:px-2"
-      onClick={() => void session.settled().then(() => showBroken(store, WHY))}
+      onClick={() => void session.settled().then(() => showBrokenRule(store, WHY_IT_BROKE))}
     >
       {say.breaking.why}
     </button>
@@ -118,7 +118,7 @@ function Header() {
           <optgroup key={group} label={say.stories.groups[group]}>
             {CATALOGUE.filter((listing) => listing.group === group).map(({ id }) => (
               <option key={id} value={id}>
-                {tellStory(id, libraryDoc(id)?.title ?? id)}
+                {translateStory(id, libraryDoc(id)?.title ?? id)}
               </option>
             ))}
           </optgroup>
@@ -190,12 +190,12 @@ function Header() {
 
 function Body() {
   const { scenario, isRunning } = useBuilder();
-  const sentence = sentenceOf(scenario);
+  const sentence = scenarioSentence(scenario);
   const pieces = piecesOf(sentence);
   return (
     <main
       className="story builder"
-      style={unitStyle(useVenue())}
+      style={unitStyle(useDisplayMode())}
       data-view="builder"
       data-running={isRunning}
       aria-label={say.header.newScenario}
@@ -203,7 +203,7 @@ function Body() {
       <p
         className="story-caption chart-voice"
         data-caption=""
-        data-length={lettersOf(plainOf(sentence)) > 76 ? 'middling' : 'short'}
+        data-length={widthInLetters(stripMarkup(sentence)) > 76 ? 'middling' : 'short'}
       >
         <span>
           {pieces.map(({ words, refs: [card] }, i) =>
@@ -224,7 +224,7 @@ function Body() {
         </span>
       </p>
       <div className="builder-stage">
-        <LoadCard />
+        <WorkloadCard />
         <Zones />
         <ChangefeedsCard />
       </div>
@@ -240,11 +240,11 @@ function Footer() {
   const words = say.builder;
   const whenRun = (act: () => Promise<void> | void) => () => void session.settled().then(act);
   const watch = async () => {
-    page.store.setState({ screen: RUN });
+    page.store.setState({ screen: RUN_SCREEN });
     await page.controller.playFrom((scenario.commands[0]?.at ?? 0) - US_PER_S);
   };
   const step = (way: 1 | -1) => {
-    const next = beyond(MOMENTS_US, moment, way);
+    const next = nextStepFrom(RUN_LENGTHS_US, moment, way);
     return (
       <button
         type="button"

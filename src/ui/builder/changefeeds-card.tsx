@@ -3,8 +3,8 @@ import { filterAccepts } from '../../model/table-filter.ts';
 import { targetOf, TARGETS } from '../../scenario/builder/changefeeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { DISTANCES_US } from './steps.ts';
-import { distanceWords } from '../strings/format.ts';
+import { ROUND_TRIP_STEPS_US } from './steps.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';
 
@@ -29,9 +29,9 @@ export function ChangefeedsCard() {
           <div>
             <Slider
               name={words.toTarget}
-              steps={DISTANCES_US}
+              steps={ROUND_TRIP_STEPS_US}
               value={2 * scenario.config.net.crossClusterUs}
-              words={distanceWords}
+              words={formatRoundTrip}
               edit={(us) => ({ do: 'targetDistance', us })}
             />
           </div>

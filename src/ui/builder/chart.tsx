@@ -5,7 +5,7 @@ import type { Size } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { lagsUntil } from '../chart/lag.ts';
-import { latencyLayers, twinStyle } from '../chart/latency.ts';
+import { latencyLayers, comparisonLineStyle } from '../chart/latency.ts';
 import { logScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
@@ -14,7 +14,7 @@ import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import { useBuilder } from './context.ts';
-import type { DrawnRun } from './session.ts';
+import type { FinishedRun } from './session.ts';
 
 /** Room for the labels of the axes, in pixels. `builder.css` repeats the bottom margin. */
 const MARGIN = { left: 48, bottom: 18, right: 8 };
@@ -22,7 +22,7 @@ const MARGIN = { left: 48, bottom: 18, right: 8 };
 const PADDING = { top: 26, bottom: 4 };
 const GRID = { tickPx: 14, label: (us: number) => tickMs(us / 1_000) };
 
-export function axisOf({ w, h }: Size, until: SimTime): TimeAxis {
+export function timeAxisFor({ w, h }: Size, until: SimTime): TimeAxis {
   const box = rect(
     MARGIN.left,
     h - MARGIN.bottom,
@@ -54,12 +54,12 @@ export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
   return <ChartSvg size={size} chart={{ plots: [plot], axis, cursor }} />;
 }
 
-function layersOf(run: DrawnRun, former: DrawnRun | null, colours: Palette): PlotLayer[] {
+function layersOf(run: FinishedRun, former: FinishedRun | null, colours: Palette): PlotLayer[] {
   const { journal, outcome } = run;
   const { latency } = outcome.service;
   const medianUs = latency === null ? null : latency.p50Ms * US_PER_MS;
   const twin = former === null ? null : { journal: former.journal, pairs: [] };
-  const formerLag = { is: 'curve', ...twinStyle(colours), colour: colours.water } as const;
+  const formerLag = { is: 'curve', ...comparisonLineStyle(colours), colour: colours.water } as const;
   const lag = { is: 'curve', colour: colours.water, width: 1.5, data: { 'data-curve': 'lag' } } as const;
   return [
     ...(former === null ? [] : lagsOf(former)).map((samples) => ({ ...formerLag, samples })),
@@ -71,12 +71,12 @@ function layersOf(run: DrawnRun, former: DrawnRun | null, colours: Palette): Plo
   ];
 }
 
-function lagsOf({ journal }: DrawnRun): Sample[][] {
+function lagsOf({ journal }: FinishedRun): Sample[][] {
   return journal.lags.map((curve) => lagsUntil(curve, journal.to));
 }
 
 /** Returns one logarithmic scale that fits the write latencies and changefeed lags of all `runs`. */
-function scaleFor(runs: readonly DrawnRun[]): Scale {
+function scaleFor(runs: readonly FinishedRun[]): Scale {
   const ended = runs.flatMap(({ journal }) => journal.writes.filter(({ until }) => until !== null));
   const highs = runs.flatMap((run) => [
     (run.outcome.service.latency?.maxMs ?? 0) * US_PER_MS,

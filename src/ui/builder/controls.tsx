@@ -2,7 +2,7 @@ import { Minus, Plus, X } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
 import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
 import { say } from '../strings/index.ts';
-import { beyond, nearest } from './steps.ts';
+import { nextStepFrom, nearestStepIndex } from './steps.ts';
 import { useBuilder } from './context.ts';
 
 /** A button that makes one edit of the scenario. If the edit is impossible, the button stays visible and gives the reason on hover or click. */
@@ -55,7 +55,7 @@ export function Stepper({
   edit: (value: number) => Edit;
 }) {
   const next = (way: 1 | -1): Edit =>
-    edit((steps === undefined ? undefined : beyond(steps, value, way)) ?? value + way);
+    edit((steps === undefined ? undefined : nextStepFrom(steps, value, way)) ?? value + way);
   return (
     <div className="builder-row">
       {name}
@@ -100,7 +100,7 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
     return () => input?.removeEventListener('change', commit);
   });
   const shown = dragged ?? value;
-  const step = nearest(steps, shown);
+  const step = nearestStepIndex(steps, shown);
   const input: ComponentProps<'input'> = {
     ...{ ref, type: 'range', min: 0, max: steps.length - 1, value: step, 'aria-valuetext': words(shown) },
     onChange: ({ target, nativeEvent }) => {

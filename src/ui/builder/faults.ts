@@ -7,7 +7,7 @@ import type { Edit } from '../../scenario/builder/edits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isReady, type ReadyOffer } from '../offers/offer.ts';
 import { allOffers } from '../offers/offers.ts';
-import { stepWords } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-words.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 
@@ -23,8 +23,8 @@ const CHIPS = {
   more: [],
 } as const satisfies Record<string, readonly string[]>;
 
-export type Chip = keyof typeof CHIPS;
-export const CHIP_IDS: readonly Chip[] = [
+export type FaultChip = keyof typeof CHIPS;
+export const CHIP_IDS: readonly FaultChip[] = [
   'kill',
   'cut',
   'slow',
@@ -36,21 +36,21 @@ export const CHIP_IDS: readonly Chip[] = [
 ];
 
 /** An item of the menu that opens when a fault chip is dropped on the timeline. */
-export interface Choice {
+export interface ChipMenuItem {
   readonly words: string;
   readonly edit: Edit;
 }
 
 /** Returns the menu items of a fault chip dropped at `at`; `frame` is the run's state at that time. Refused offers in `judged` are left out. */
-export function choicesOf(
-  chip: Chip,
+export function chipMenuItems(
+  chip: FaultChip,
   judged: readonly ReadyOffer[],
   scenario: ScenarioDoc,
   frame: Frame,
   at: SimTime,
-): readonly Choice[] {
+): readonly ChipMenuItem[] {
   if (frame.run !== 'running') return [];
-  const adding = (action: Action, words: string): Choice => ({
+  const adding = (action: Action, words: string): ChipMenuItem => ({
     words,
     edit: { do: 'addCommand', command: { at, ...action } },
   });
@@ -58,11 +58,11 @@ export function choicesOf(
   return [
     ...(chip === 'kill' ? cityLosses(scenario, frame, at) : []),
     ...judged.filter(({ impossible }) => impossible === '').map(({ action, words }) => adding(action, words)),
-    ...steps.map((action) => adding(action, stepWords({ at, ...action }, scenario.commands))),
+    ...steps.map((action) => adding(action, commandLabel({ at, ...action }, scenario.commands))),
   ];
 }
 
-function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly Choice[] {
+function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): readonly ChipMenuItem[] {
   const running = processes.filter(({ kind, health }) => kind !== 'client' && health !== 'down');
   return citiesAmong(scenario, shownZones(scenario))
     .filter(({ zones }) => running.some(({ az }) => zones.includes(az)))
@@ -101,7 +101,7 @@ function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: Si
   ];
 }
 
-export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
+export function offersForChip(chip: FaultChip, frame: Frame): readonly ReadyOffer[] {
   const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
     .filter(isReady)
@@ -109,7 +109,7 @@ export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
     .sort((a, b) => rank(a) - rank(b));
 }
 
-function kindsOf(chip: Chip): readonly string[] {
+function kindsOf(chip: FaultChip): readonly string[] {
   return CHIPS[chip];
 }
 

@@ -1,17 +1,17 @@
 import { furthestBehind, type Outcome } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { citiesAmong } from '../../scenario/builder/cities.ts';
-import { brief, bytesPerS, count, seconds } from '../strings/format.ts';
+import { briefDuration, bytesPerS, count, seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { DrawnRun } from './session.ts';
+import type { FinishedRun } from './session.ts';
 
-type Run = Pick<DrawnRun, 'scenario' | 'outcome' | 'links'>;
+type Run = Pick<FinishedRun, 'scenario' | 'outcome' | 'links'>;
 
 /**
  * Formatters for the metrics in the builder's legend. Each returns null if the run has no such value. Unanswered writes count with their
  * age.
  */
-export const FIGURES = {
+export const METRIC_FORMATTERS = {
   write: ({ outcome }) => spanOf(outcome.service.latency?.p50Ms),
   slowest: ({ outcome }) => spanOf(outcome.service.latency?.maxMs),
   gap: ({ outcome }) => {
@@ -39,7 +39,7 @@ export const FIGURES = {
 } satisfies Record<string, (run: Run) => string | null>;
 
 /** True if the run has commands, gaps in service or lost writes. Only then is it worth showing downtime and lost writes, even as zero. */
-export function hasTrouble({ scenario, outcome: { service } }: Run): boolean {
+export function hasCommandsOrOutages({ scenario, outcome: { service } }: Run): boolean {
   return scenario.commands.length > 0 || service.gaps.length > 0 || service.lost > 0;
 }
 
@@ -49,7 +49,7 @@ function isStopped({ service }: Outcome): boolean {
 
 function spanOf(ms: number | null | undefined): string | null {
   if (ms === null || ms === undefined) return null;
-  return ms === 0 ? seconds(0) : brief(ms * US_PER_MS);
+  return ms === 0 ? seconds(0) : briefDuration(ms * US_PER_MS);
 }
 
 /** Formats the mean traffic between groups of zones over the whole run, counting messages of every kind. */

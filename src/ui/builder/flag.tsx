@@ -8,10 +8,10 @@ import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { useBuilder } from './context.ts';
-import type { FlagPlace } from './layout-flags.ts';
+import type { FlagLayout } from './layout-flags.ts';
 
 /** On the builder's timeline, the times of commands snap to tenths of a second. */
-export const GRID_US = 100_000;
+export const SNAP_GRID_US = 100_000;
 const ROW_PX = 25;
 const WAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
@@ -23,13 +23,13 @@ interface CommandProps {
 interface FlagProps extends CommandProps {
   readonly command: ScenarioCommand;
   readonly axis: TimeAxis;
-  readonly place: FlagPlace;
+  readonly place: FlagLayout;
   readonly draggedTo: SimTime | null;
   readonly handlers: ComponentProps<'button'>;
 }
 
 /** The flag that marks a command on the chart. The arrow keys move the command, and Delete removes it. */
-export function Flag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
+export function CommandFlag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
   const at = draggedTo ?? command.at;
@@ -51,7 +51,7 @@ export function Flag({ command, index, axis, place, draggedTo, handlers, onMove 
         {...handlers}
         onKeyDown={({ key, shiftKey }) => {
           const way = WAYS[key];
-          if (way !== undefined) onMove(at + way * (shiftKey ? US_PER_S : GRID_US));
+          if (way !== undefined) onMove(at + way * (shiftKey ? US_PER_S : SNAP_GRID_US));
           if (key === 'Delete' || key === 'Backspace') session.edit({ do: 'removeCommand', index });
         }}
       >
@@ -62,7 +62,7 @@ export function Flag({ command, index, axis, place, draggedTo, handlers, onMove 
 }
 
 /** The menu items of a command's flag on the timeline: edit, move and remove. */
-export function FlagItems({ index, at, onMove }: CommandProps & { at: SimTime }) {
+export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTime }) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
   const { store } = usePage();

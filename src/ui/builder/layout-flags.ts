@@ -6,7 +6,7 @@ const PADDING_PX = 15;
 const FONT = { px: 12, weight: 600 };
 const ROWS = 4;
 
-export interface FlagPlace {
+export interface FlagLayout {
   readonly name: string;
   readonly row: number;
   readonly opens: 'left' | 'right';
@@ -22,7 +22,7 @@ interface Pole {
  * Lays out the flags of commands, given from left to right, within `width` pixels. Flags that are close together get a row each. A label is
  * omitted if it would cross another flag, that flag's pole or the edge.
  */
-export function layoutFlags(poles: readonly Pole[], width: number): FlagPlace[] {
+export function layoutFlags(poles: readonly Pole[], width: number): FlagLayout[] {
   const takenTo = Array.from({ length: ROWS }, () => 0);
   return poles.map(({ x, name }, index) => {
     const before = poles.slice(0, index);

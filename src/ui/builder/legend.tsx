@@ -1,17 +1,17 @@
 import { endsTooSoon } from '../../scenario/document/parting.ts';
-import { tellDifference } from '../narration/tell-difference.ts';
+import { describeDifference } from '../narration/tell-difference.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
-import { FIGURES, hasTrouble } from './figures.ts';
+import { METRIC_FORMATTERS, hasCommandsOrOutages } from './figures.ts';
 
 /** The legend of the builder's chart, with each metric's value now and before the last edit. */
 export function Legend() {
   const { drawn, former } = useBuilder();
   const words = say.builder;
-  const valuesOf = (id: keyof typeof FIGURES) =>
-    [drawn, former].map((run) => (run === null ? null : FIGURES[id](run)));
-  const showsTrouble = [drawn, former].some((run) => run !== null && hasTrouble(run));
-  const figure = (id: keyof typeof FIGURES, name: string) => {
+  const valuesOf = (id: keyof typeof METRIC_FORMATTERS) =>
+    [drawn, former].map((run) => (run === null ? null : METRIC_FORMATTERS[id](run)));
+  const showsTrouble = [drawn, former].some((run) => run !== null && hasCommandsOrOutages(run));
+  const figure = (id: keyof typeof METRIC_FORMATTERS, name: string) => {
     const [value = null, was = null] = valuesOf(id);
     return (
       <span data-figure={id}>
@@ -34,7 +34,7 @@ export function Legend() {
 }
 
 /** The line that says what the last edit changed, with the legend of the dashed previous run. It keeps its space while empty. */
-export function Change() {
+export function LastEditSummary() {
   const { effects, sideEffect, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
     drawn !== null && former !== null && endsTooSoon(former.scenario, drawn.scenario, drawn.outcome);
@@ -45,7 +45,7 @@ export function Change() {
       <output className="builder-also">{sideEffect !== null && say.builder.also[sideEffect]}</output>
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
-        {isKnown && tellDifference(effects, 'edit', isTooSoon)}
+        {isKnown && describeDifference(effects, 'edit', isTooSoon)}
       </span>
     </p>
   );

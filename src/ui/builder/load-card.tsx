@@ -1,22 +1,22 @@
-import { planOf } from '../../scenario/builder/city-rules.ts';
-import { zonesOf } from '../../scenario/builder/distances.ts';
+import { cityPlanOf } from '../../scenario/builder/city-rules.ts';
+import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { type Edit, refusalOf } from '../../scenario/builder/edits.ts';
 import { loadOf, LOADS, readPercentOf } from '../../scenario/builder/load.ts';
 import { withoutReaders } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
-import { PERCENTS, REGIONS, THREADS } from './steps.ts';
+import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './steps.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 
 /** The builder's card for the clients' workload, and for how the data is split into Regions and replicated. */
-export function LoadCard() {
+export function WorkloadCard() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
   const workload = withoutReaders(scenario);
   const words = say.builder;
-  const zones = zonesOf(cluster);
+  const zones = upstreamZones(cluster);
   const threads = workload[0]?.threads;
   const reads = readPercentOf(scenario);
   return (
@@ -36,7 +36,7 @@ export function LoadCard() {
         {threads !== undefined && (
           <Slider
             name={words.threads}
-            steps={THREADS}
+            steps={THREAD_STEPS}
             value={threads}
             words={String}
             edit={(value) => ({ do: 'threads', value })}
@@ -45,7 +45,7 @@ export function LoadCard() {
         {reads !== null && (
           <Slider
             name={words.reads}
-            steps={PERCENTS}
+            steps={PERCENT_STEPS}
             value={reads}
             words={(value) => `${value} %`}
             edit={(value) => ({ do: 'reads', value })}
@@ -70,11 +70,11 @@ export function LoadCard() {
         <h2>{words.data}</h2>
         <Stepper
           name={words.regions}
-          steps={REGIONS}
+          steps={REGION_COUNT_STEPS}
           value={cluster.splitKeys.length + 1}
           edit={(value) => ({ do: 'regions', value })}
         />
-        {planOf(scenario) === null ? (
+        {cityPlanOf(scenario) === null ? (
           <Stepper
             name={words.replicas}
             value={cluster.replicas}
@@ -95,14 +95,14 @@ function Leaders() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;
   const words = say.builder;
-  const plan = planOf(scenario);
+  const plan = cityPlanOf(scenario);
   const choices: readonly { value: string; name: string; edit: Edit }[] = [
     { value: '', name: words.anyZone, edit: { do: 'leaders', zone: null } },
     ...(plan?.replicas ?? []).map(
       ({ city }) =>
         ({ value: `city:${city}`, name: cityName(city), edit: { do: 'leaderCity', city } }) as const,
     ),
-    ...zonesOf(cluster).map(
+    ...upstreamZones(cluster).map(
       (zone) => ({ value: zone.id, name: zoneName(zone), edit: { do: 'leaders', zone: zone.id } }) as const,
     ),
   ];

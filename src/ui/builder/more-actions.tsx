@@ -4,10 +4,10 @@ import type { SimTime } from '../../model/time.ts';
 import { ChoiceList } from '../actions/choice-list.tsx';
 import { choiceOf, declaredChoices } from '../actions/choices.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
-import { readTyped } from '../actions/form/entries.ts';
-import { wordsOfForm } from '../actions/form/fields.ts';
+import { parseTypedAction } from '../actions/form/entries.ts';
+import { formStrings } from '../actions/form/fields.ts';
 import { refusalsOf } from '../actions/judge.ts';
-import { isReady, type Offer, type Question } from '../offers/offer.ts';
+import { isReady, type Offer, type FormRequest } from '../offers/offer.ts';
 import { balanceOffers } from '../offers/store-offers.ts';
 import { tableOffers } from '../offers/table-offers.ts';
 import { usePage } from '../state/context.ts';
@@ -17,7 +17,7 @@ import { useBuilder } from './context.ts';
 export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void }) {
   const page = usePage();
   const { session } = useBuilder();
-  const [question, setQuestion] = useState<Question | null>(null);
+  const [question, setQuestion] = useState<FormRequest | null>(null);
   const add = (action: Action) => session.edit({ do: 'addCommand', command: { at, ...action } });
   const submit = async (action: Action) => {
     const [refusal = null] = await refusalsOf(page, [action]);
@@ -40,9 +40,9 @@ export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void 
         ...shortcuts.map((offer) => choiceOf(offer, take)),
         ...declaredChoices(take, (action) => setQuestion({ action })),
       ]}
-      placeholder={wordsOfForm().search}
+      placeholder={formStrings().search}
       onTyped={(text) => {
-        const action = readTyped(text);
+        const action = parseTypedAction(text);
         if (action.ok) setQuestion({ action: action.value });
       }}
       onClose={onClose}

@@ -1,20 +1,20 @@
 import { BookOpen } from 'lucide-react';
 import { type ReaderReport, type ReadPolicy, readerProcess, REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { staleness } from '../../model/words/amounts.ts';
+import { formatStaleness } from '../../model/words/amounts.ts';
 import { shownZones } from '../../scenario/builder/distances.ts';
 import type { Edit } from '../../scenario/builder/edits.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
-import { brief, bytes } from '../strings/format.ts';
+import { briefDuration, bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Toggle } from './controls.tsx';
-import { STALENESSES_US } from './steps.ts';
+import { STALENESS_STEPS_US } from './steps.ts';
 
 interface ReaderProps {
   readonly reader: ReadsWorkload;
@@ -23,7 +23,7 @@ interface ReaderProps {
 }
 
 /** A reading client, listed among the servers of its zone. Shows its read policy, and opens a card to change the policy. */
-export function Reader({ reader, isOpen, setOpen }: ReaderProps) {
+export function ReaderItem({ reader, isOpen, setOpen }: ReaderProps) {
   const process = readerProcess(reader.id);
   const isDown = useUi(({ shown }) => shown?.processes.find(({ id }) => id === process)?.health === 'down');
   const name = say.builder.reader.name(reader.id);
@@ -60,13 +60,13 @@ function wayOf(reader: ReadPolicy): string {
   if (reader.stalenessUs === 0) return words.way(replicas);
   return words[reader.bounded ? 'boundedWay' : 'staleWay'](
     words.way(replicas),
-    staleness(reader.stalenessUs),
+    formatStaleness(reader.stalenessUs),
   );
 }
 
 /** Formatters for a reader's median latency and cross-zone bytes per read. Each returns null if no read was answered. */
 const FIGURES = {
-  latency: ({ latency }) => (latency === null ? null : brief(latency.p50Ms * US_PER_MS)),
+  latency: ({ latency }) => (latency === null ? null : briefDuration(latency.p50Ms * US_PER_MS)),
   traffic: ({ crossAzBytes, answered }) =>
     answered === 0 ? null : bytes(Math.round(crossAzBytes / answered)),
 } satisfies Record<string, (report: ReaderReport) => string | null>;
@@ -127,15 +127,15 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
       </fieldset>
       <Slider
         name={words.asOf}
-        steps={STALENESSES_US}
+        steps={STALENESS_STEPS_US}
         value={stalenessUs}
-        words={(us) => (us === 0 ? words.now : words.ago(staleness(us)))}
+        words={(us) => (us === 0 ? words.now : words.ago(formatStaleness(us)))}
         edit={(us) => policy({ stalenessUs: us })}
       />
       <Toggle name={words.bounded} isOn={bounded} edit={policy({ bounded: !bounded })} />
       <div className="builder-note" aria-live="polite">
         {ignoresChoice(reader) && <p>{words.anyReplica}</p>}
-        {!bounded && stalenessUs >= moment && <p>{words.waits(staleness(stalenessUs))}</p>}
+        {!bounded && stalenessUs >= moment && <p>{words.waits(formatStaleness(stalenessUs))}</p>}
         {replicaRead === 'closest-replicas' && close.length > 0 && <p>{words.close(close.join(', '))}</p>}
       </div>
     </>

@@ -1,17 +1,17 @@
-import { zonesOf } from '../../scenario/builder/distances.ts';
+import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { targetOf } from '../../scenario/builder/changefeeds.ts';
 import { loadOf } from '../../scenario/builder/load.ts';
-import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
+import { CROSS_CITY_MIN_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { readersOf, withoutReaders } from '../../scenario/workloads/traits.ts';
-import { distanceWords } from '../strings/format.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** Describes the scenario in one sentence. Each marked part names the builder card that changes it: `[[zones|Three zones]]`. */
-export function sentenceOf(scenario: ScenarioDoc): string {
+export function scenarioSentence(scenario: ScenarioDoc): string {
   const { cluster } = scenario;
   const words = say.builder.sentence;
-  const zones = zonesOf(cluster).map(({ id }) => id);
+  const zones = upstreamZones(cluster).map(({ id }) => id);
   const farthest = Math.max(
     0,
     ...zones.flatMap((a) => zones.filter((b) => b !== a).map((b) => roundTripUs(scenario, a, b))),
@@ -22,7 +22,7 @@ export function sentenceOf(scenario: ScenarioDoc): string {
   return words.whole(
     words.cluster(
       zones.length,
-      farthest < FAR_US ? '' : distanceWords(farthest),
+      farthest < CROSS_CITY_MIN_US ? '' : formatRoundTrip(farthest),
       cluster.splitKeys.length + 1,
     ),
     readers === 0 ? load : words.withReaders(load, readers),

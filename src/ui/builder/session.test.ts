@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { loaded } from '../state/testing.ts';
+import { loadedTestPage } from '../state/testing.ts';
 import { BuilderSession } from './session.ts';
 
 const KILL = { do: 'kill', process: 'store-1' } as const;
 
 async function building() {
-  const { engine, store, controller, scenario } = await loaded();
+  const { engine, store, controller, scenario } = await loadedTestPage();
   const load = engine.load.bind(engine);
   engine.load = (next) => {
     engine.commands = next.commands;

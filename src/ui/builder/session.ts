@@ -7,16 +7,16 @@ import type { Report } from '../../model/report.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { Timers } from '../../model/timers.ts';
 import { applyEdit, type Edit } from '../../scenario/builder/edits.ts';
-import { ownCopy } from '../../scenario/builder/presets.ts';
+import { editableCopy } from '../../scenario/builder/presets.ts';
 import { type SideEffect, sideEffectOf } from '../../scenario/builder/side-effects.ts';
-import { inOrder } from '../../scenario/document/commands.ts';
+import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { momentWithTimers, withTimers } from '../../scenario/document/with-timers.ts';
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
-import { NO_VERSIONS, UNDO_MAX } from '../state/versions.ts';
-import { keptFor } from '../state/viewpoint.ts';
+import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/versions.ts';
+import { choicesKeptFor } from '../state/viewpoint.ts';
 import type { Commands } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
 import { withSubjectKept } from '../../scenario/library/subject-of.ts';
@@ -25,7 +25,7 @@ import { withSubjectKept } from '../../scenario/library/subject-of.ts';
 const FIRST_MOMENT_US = 10 * US_PER_S;
 
 /** A finished run of the edited scenario, with the data that the builder draws. */
-export interface DrawnRun extends ComparedRun {
+export interface FinishedRun extends ComparedRun {
   readonly outcome: Outcome;
   readonly journal: JournalWindow;
   readonly readers: readonly ReaderReport[];
@@ -34,15 +34,15 @@ export interface DrawnRun extends ComparedRun {
   readonly moment: SimTime;
 }
 
-export interface Building {
+export interface BuilderState {
   readonly scenario: ScenarioDoc;
   /** After every edit, the scenario is run again up to this simulated time. */
   readonly moment: SimTime;
   readonly undo: readonly ScenarioDoc[];
   readonly redo: readonly ScenarioDoc[];
   /** `drawn` is the newest finished run. `former` is the run before the last edit, or null if that ran to a different moment. */
-  readonly drawn: DrawnRun | null;
-  readonly former: DrawnRun | null;
+  readonly drawn: FinishedRun | null;
+  readonly former: FinishedRun | null;
   /** The effects of the last edit that exceed random variation; null if there is no earlier run to compare with. */
   readonly effects: readonly Effect[] | 'pending' | null;
   /** What else the last edit changed in the document. Kept in the state because the next run would clear a toast. */
@@ -68,7 +68,7 @@ export class BuilderSession {
   ) {
     this.wanted = Math.max(FIRST_MOMENT_US, Math.floor(page.store.getState().cursor));
     const moment = Math.min(scenario.untilUs, this.wanted);
-    const start: Building = {
+    const start: BuilderState = {
       scenario,
       moment,
       undo: [],
@@ -79,7 +79,7 @@ export class BuilderSession {
       sideEffect: null,
       isRunning: false,
     };
-    this.store = createStore<Building>(() => start);
+    this.store = createStore<BuilderState>(() => start);
   }
 
   /**
@@ -92,7 +92,7 @@ export class BuilderSession {
     const unsubscribe = this.page.store.subscribe(({ scenario, commands, versions }, before) => {
       if (scenario === null || (scenario === before.scenario && commands === before.commands)) return;
       // An empty history of versions means that another scenario was loaded. Otherwise only the run's commands were changed.
-      if (versions !== NO_VERSIONS) this.follow(before.commands, commands);
+      if (versions !== EMPTY_EDIT_HISTORY) this.follow(before.commands, commands);
       else if (scenario !== this.given) this.replace({ ...scenario, commands });
     });
     return () => {
@@ -106,7 +106,7 @@ export class BuilderSession {
     const { scenario } = this.store.getState();
     const { controller } = this.page;
     const words = say.builder;
-    const next = applyEdit(ownCopy(scenario, words.ownTitle), edit);
+    const next = applyEdit(editableCopy(scenario, words.ownTitle), edit);
     if (!next.ok) {
       controller.toast('info', 'line' in next.error ? next.error.line : words.why[next.error.refusal]);
       return;
@@ -138,7 +138,7 @@ export class BuilderSession {
       command.at === passing ? { ...command, at: moment } : command,
     );
     const kept = without(scenario.commands, without(before, after));
-    this.replace({ ...scenario, commands: inOrder([...kept, ...added]) });
+    this.replace({ ...scenario, commands: sortCommands([...kept, ...added]) });
   }
 
   private replace(next: ScenarioDoc): void {
@@ -177,7 +177,7 @@ export class BuilderSession {
       });
   }
 
-  private show(scenario: ScenarioDoc, undo: Building['undo'], redo: Building['redo']): void {
+  private show(scenario: ScenarioDoc, undo: BuilderState['undo'], redo: BuilderState['redo']): void {
     const moment = Math.min(this.wanted, scenario.untilUs);
     this.store.setState({ scenario, undo, redo, moment, sideEffect: null });
     this.runAgain();
@@ -207,7 +207,7 @@ export class BuilderSession {
       const now = this.store.getState();
       return !this.isClosed && !now.isRunning && now.drawn === drawn;
     };
-    const sideOf = ({ scenario, checks, outcome }: DrawnRun) => ({ scenario, checks, outcome });
+    const sideOf = ({ scenario, checks, outcome }: FinishedRun) => ({ scenario, checks, outcome });
     const effects = await effectsBetween(this.page.engine, [sideOf(former), sideOf(drawn)], isWanted);
     if (effects !== null) this.store.setState({ effects: effects.ok ? effects.value : null });
   }
@@ -220,7 +220,7 @@ export class BuilderSession {
     const loaded = await controller.load(scenario, {
       at: moment,
       selection: null,
-      ...keptFor(scenario, this.page.store.getState()),
+      ...choicesKeptFor(scenario, this.page.store.getState()),
     });
     const { frame, cursor } = this.page.store.getState();
     const journal = loaded.ok ? await engine.journal(0, Math.floor(cursor)) : null;

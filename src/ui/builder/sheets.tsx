@@ -1,21 +1,21 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { zonesOf } from '../../scenario/builder/distances.ts';
+import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
 import { say } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { ModalDialog } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 
 /** A dialog that edits the round-trip time between each pair of zones, in milliseconds. */
 export function DistancesSheet({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
-  const zones = zonesOf(scenario.cluster);
+  const zones = upstreamZones(scenario.cluster);
   const pairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
   return (
-    <Sheet title={say.builder.distances} intro={say.builder.distancesIntro} onClose={onClose}>
+    <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={onClose}>
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
         {pairs.map(([a, b]) => {
           const ms = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
@@ -50,7 +50,7 @@ export function DistancesSheet({ onClose }: { onClose: () => void }) {
           );
         })}
       </div>
-    </Sheet>
+    </ModalDialog>
   );
 }
 
@@ -59,7 +59,7 @@ export function JsonSheet({ onClose }: { onClose: () => void }) {
   const file = `${scenario.id}.raftide.json`;
   const json = `${JSON.stringify(toSparse(scenario), null, 2)}\n`;
   return (
-    <Sheet title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
+    <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
       <textarea
         readOnly
         value={json}
@@ -70,6 +70,6 @@ export function JsonSheet({ onClose }: { onClose: () => void }) {
       <button type="button" className="btn btn-ink" onClick={() => saveFile(file, json)}>
         {say.sharing.saveDocument}
       </button>
-    </Sheet>
+    </ModalDialog>
   );
 }

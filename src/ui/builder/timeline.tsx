@@ -1,26 +1,26 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import { judge } from '../actions/judge.ts';
+import { checkOffers } from '../actions/judge.ts';
 import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { type Chip, CHIP_IDS, type Choice, choicesOf, offersOf } from './faults.ts';
+import { type FaultChip, CHIP_IDS, type ChipMenuItem, chipMenuItems, offersForChip } from './faults.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { momentAt, xOf } from '../chart/time-scale.ts';
-import { stepWords } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
-import { axisOf, RunChart } from './chart.tsx';
+import { timeAxisFor, RunChart } from './chart.tsx';
 import { useBuilder } from './context.ts';
-import { Flag, FlagItems, GRID_US } from './flag.tsx';
+import { CommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
-import { Change, Legend } from './legend.tsx';
+import { LastEditSummary, Legend } from './legend.tsx';
 import { MoreActions } from './more-actions.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
@@ -28,7 +28,7 @@ const OFFERS_SHOWN = 80;
 
 type Open =
   | { readonly is: 'more'; readonly at: SimTime }
-  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly Choice[] }
+  | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly ChipMenuItem[] }
   | { readonly is: 'command'; readonly at: SimTime; readonly index: number };
 
 /** The chart of the run, with its commands as flags, and the chips that are dropped on it to add one. */
@@ -43,21 +43,21 @@ export function Timeline() {
   const keys = keysOf(commands);
   const last = commands.at(-1)?.at ?? 0;
   const until = Math.max(moment, Math.min(scenario.untilUs, last + US_PER_S), last);
-  const axis = axisOf(size, until);
+  const axis = timeAxisFor(size, until);
   const poles = commands.map((command) => ({
     x: xOf(axis, command.at),
-    name: withStageNames(withZoneNames(stepWords(command, commands), scenario.cluster)),
+    name: withDisplayNames(withZoneNames(commandLabel(command, commands), scenario.cluster)),
   }));
   const flags = layoutFlags(poles, size.w);
   const snapped = (at: SimTime): SimTime =>
-    clamp(Math.round(at / GRID_US) * GRID_US, 0, Math.min(until, scenario.untilUs - 1));
-  const { dragged, draggable } = useTimeDrag<Chip | number>((clientX) => {
+    clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
+  const { dragged, draggable } = useTimeDrag<FaultChip | number>((clientX) => {
     const left = plot.current?.getBoundingClientRect().left ?? 0;
     return snapped(momentAt(axis, clientX - left));
   });
 
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
-  const offer = async (chip: Chip, at: SimTime) => {
+  const offer = async (chip: FaultChip, at: SimTime) => {
     await session.settled();
     const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
     setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
@@ -90,7 +90,7 @@ export function Timeline() {
       <div ref={plot} className="builder-plot">
         <RunChart size={size} axis={axis} />
         {commands.map((command, index) => (
-          <Flag
+          <CommandFlag
             key={keys[index]}
             command={command}
             index={index}
@@ -123,28 +123,30 @@ export function Timeline() {
             {open.is === 'offers' ? (
               <Offers {...open} />
             ) : (
-              <FlagItems {...open} onMove={(to) => move(open.index, to)} />
+              <FlagMenuItems {...open} onMove={(to) => move(open.index, to)} />
             )}
           </Menu>
         )}
       </div>
-      <Change />
+      <LastEditSummary />
     </section>
   );
 }
 
 async function choicesAt(
   page: Page,
-  chip: Chip,
+  chip: FaultChip,
   scenario: ScenarioDoc,
   at: SimTime,
-): Promise<readonly Choice[]> {
+): Promise<readonly ChipMenuItem[]> {
   await page.controller.seek(at);
   const { frame } = page.store.getState();
-  return frame === null ? [] : choicesOf(chip, await judge(page, offersOf(chip, frame)), scenario, frame, at);
+  return frame === null
+    ? []
+    : chipMenuItems(chip, await checkOffers(page, offersForChip(chip, frame)), scenario, frame, at);
 }
 
-function Chips({ handlersOf }: { handlersOf: (chip: Chip) => ComponentProps<'button'> }) {
+function Chips({ handlersOf }: { handlersOf: (chip: FaultChip) => ComponentProps<'button'> }) {
   const words = say.builder;
   return (
     <fieldset aria-label={words.drop}>
@@ -170,7 +172,7 @@ function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
   return texts.map((text, i) => `${text}${texts.slice(0, i).filter((other) => other === text).length}`);
 }
 
-function Offers({ at, offers }: { at: SimTime; offers: readonly Choice[] }) {
+function Offers({ at, offers }: { at: SimTime; offers: readonly ChipMenuItem[] }) {
   const { session } = useBuilder();
   const [shown, setShown] = useState(OFFERS_SHOWN);
   const words = say.builder;

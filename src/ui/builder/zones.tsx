@@ -3,23 +3,23 @@ import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
 import { citiesAmong, cityOfZone } from '../../scenario/builder/cities.ts';
-import { planOf } from '../../scenario/builder/city-rules.ts';
-import { shownZones, zonesOf } from '../../scenario/builder/distances.ts';
+import { cityPlanOf } from '../../scenario/builder/city-rules.ts';
+import { shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
 import type { Edit } from '../../scenario/builder/edits.ts';
 import type { City } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
-import { DISTANCES_US } from './steps.ts';
-import { distanceWords } from '../strings/format.ts';
+import { ROUND_TRIP_STEPS_US } from './steps.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
-import { Reader } from './reader.tsx';
+import { ReaderItem } from './reader.tsx';
 import { DistancesSheet } from './sheets.tsx';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
@@ -42,7 +42,7 @@ export function Zones() {
       {readersOf(scenario)
         .filter((reader) => zoneOfReader(scenario, reader) === zone.id)
         .map((reader) => (
-          <Reader
+          <ReaderItem
             key={reader.id}
             reader={reader}
             isOpen={reader.id === opened}
@@ -63,7 +63,7 @@ export function Zones() {
         <span className="builder-note">
           {cities.length === 0 ? zones.length > 1 && words.dragZone : cities.length > 1 && words.dragCity}
         </span>
-        {zonesOf(scenario.cluster).length > 1 && (
+        {upstreamZones(scenario.cluster).length > 1 && (
           <button type="button" className="btn" aria-haspopup="dialog" onClick={() => setShowsPairs(true)}>
             {words.eachPair}
           </button>
@@ -111,9 +111,9 @@ function Line({ name, zones, edit, children }: LineProps) {
   const words = say.builder;
   const isHome = zones.includes(clientZone);
   const { input, shown, share } = useSlider({
-    steps: DISTANCES_US,
+    steps: ROUND_TRIP_STEPS_US,
     value: Math.min(...zones.map((zone) => roundTripUs(scenario, clientZone, zone))),
-    words: distanceWords,
+    words: formatRoundTrip,
     edit,
   });
   const style: CSSProperties & { '--share': number } = { '--share': isHome ? 0 : share };
@@ -134,7 +134,7 @@ function Line({ name, zones, edit, children }: LineProps) {
 function CityBox({ city, children }: { city: string; children: ReactNode }) {
   const words = say.builder;
   const name = cityName(city);
-  const replicas = planOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
+  const replicas = cityPlanOf(useBuilder().scenario)?.replicas.find((each) => each.city === city);
   return (
     <div className="builder-city">
       <header>
@@ -174,7 +174,7 @@ function ZoneCard({
   const words = say.builder;
   const name = zoneName(zone);
   // False for the downstream cluster's zone, which is added and removed with its changefeed and cannot be edited here.
-  const isOwn = zonesOf(scenario.cluster).some((each) => each.id === id);
+  const isOwn = upstreamZones(scenario.cluster).some((each) => each.id === id);
   const Heading = cities.length === 0 ? 'h3' : 'h4';
   return (
     <div className="builder-zone">

@@ -12,7 +12,7 @@ function zonesOf({ processes }: Network): (process: ProcessId) => string {
 }
 
 /** Returns how many messages are queued behind a network cut. A one-way cut also holds up the handshakes of the other direction. */
-export function waitingBehind(says: FaultStatement, network: Network): number {
+export function messagesBehindCut(says: FaultStatement, network: Network): number {
   if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);
   const isAt = (process: ProcessId, end: string) => end === process || end === zoneOf(process);

@@ -2,8 +2,8 @@ import { Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
-import { Dots } from './dots.tsx';
-import type { Dot } from './dots.tsx';
+import { VoteDots } from './dots.tsx';
+import type { VoteDot } from './dots.tsx';
 
 /** A replica cell shorter than this has no room for a timer's bar below its text. */
 const BAR_BELOW_PX = 21;
@@ -14,17 +14,17 @@ export interface CellMark {
   /** Alternative labels, from the longest to the shortest. */
   readonly names: readonly string[];
   readonly detail: string;
-  readonly dots: readonly (readonly Dot[])[];
+  readonly dots: readonly (readonly VoteDot[])[];
   readonly bar?: { readonly share: number; readonly isFirst: boolean };
 }
 
 /** Returns a cell mark's full text, for a tooltip and a screen reader. */
-export function spokenMark({ names, detail }: CellMark): string {
+export function describeMark({ names, detail }: CellMark): string {
   return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
 }
 
 /** Shows as much of a mark as a cell has room for: the circles first, then the name, then the detail. */
-export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: number; unit: number }) {
+export function CellMarkView({ mark, w, h, unit }: { mark: CellMark; w: number; h: number; unit: number }) {
   const { is, names, detail, dots, bar } = mark;
   const voters = dots.flat().length;
   const textH = bar === undefined ? h : h - 5;
@@ -59,15 +59,15 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
             {below !== '' && <small>{below}</small>}
           </span>
         )}
-        {hasDots && dots.map((half, i) => <Dots key={i} dots={half} />)}
+        {hasDots && dots.map((half, i) => <VoteDots key={i} dots={half} />)}
       </span>
-      {bar !== undefined && <Bar share={bar.share} />}
+      {bar !== undefined && <TimerBar share={bar.share} />}
     </>
   );
 }
 
 /** A bar that shows the remaining fraction of a timer. */
-export function Bar({ share }: { share: number }) {
+export function TimerBar({ share }: { share: number }) {
   return (
     <i className="cause-bar">
       <i style={{ width: `${share * 100}%` }} />

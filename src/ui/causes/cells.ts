@@ -2,16 +2,16 @@ import type { Frame, PeerRow } from '../../model/frame.ts';
 
 import { storesById } from '../base/lookup.ts';
 import type { CellMark } from './cell-mark.tsx';
-import { answerOf, countOf } from './count.ts';
-import { holdOf } from './line.ts';
-import type { Hold } from './line.ts';
-import { timerOf } from './timer.ts';
+import { answerMarkOf, quorumMarkOf } from './count.ts';
+import { causeLineOf } from './line.ts';
+import type { CauseLine } from './line.ts';
+import { timerMarkOf } from './timer.ts';
 
-export type Lock = NonNullable<Hold['lock']>;
+export type Lock = NonNullable<CauseLine['lock']>;
 
 /** Returns the locks that hold back a lagging resolved ts. */
-export function locksThatHold(frame: Frame): Lock[] {
-  return frame.regions.flatMap(({ cause }) => (cause && holdOf(frame, cause).lock) ?? []);
+export function blockingLocks(frame: Frame): Lock[] {
+  return frame.regions.flatMap(({ cause }) => (cause && causeLineOf(frame, cause).lock) ?? []);
 }
 
 /**
@@ -32,7 +32,7 @@ export function cellMarkOf(
   const owned = timers.filter(({ owner }) => owner === process);
   // Prefer a ban or lease timer: it explains why the election timer does not help.
   const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
-  const timer = own === undefined ? null : timerOf(own, timers);
+  const timer = own === undefined ? null : timerMarkOf(own, timers);
 
   const asked = rounds.find(
     ({ asker, ended }) => asker === store && (ended === null || (ended.isWon && peer.role === 'leader')),
@@ -40,7 +40,7 @@ export function cellMarkOf(
   const answers = rounds.flatMap((round) => {
     const answer = round.asker === store ? undefined : round.answers.find((each) => each.store === store);
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
-    return answer !== undefined && isCurrent ? (answerOf(round, answer) ?? []) : [];
+    return answer !== undefined && isCurrent ? (answerMarkOf(round, answer) ?? []) : [];
   });
   // A lost round stays visible only to show its refusals. Without any it would look open, as if the store still heard nobody.
   const lost = rounds.find(
@@ -58,7 +58,7 @@ export function cellMarkOf(
   );
   const count = asked ?? (peer.role === 'leader' || hasYielded ? undefined : lost);
   const lock = locks.find((each) => each.region === region && each.store === store)?.mark;
-  const mark = (count === undefined ? undefined : countOf(count, peer.term, role)) ?? answers[0] ?? lock;
+  const mark = (count === undefined ? undefined : quorumMarkOf(count, peer.term, role)) ?? answers[0] ?? lock;
   if (mark === undefined || timer?.bar === undefined) return mark ?? timer;
   return { ...mark, bar: timer.bar, detail: [mark.detail, timer.names[0]].filter(Boolean).join(' · ') };
 }

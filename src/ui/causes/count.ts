@@ -1,14 +1,14 @@
 import type { StoreId } from '../../model/ids.ts';
-import type { Answer, RoundRow } from '../../model/waits.ts';
+import type { VoterAnswer, QuorumRoundRow } from '../../model/waits.ts';
 import { say } from '../strings/index.ts';
-import type { Dot } from './dots.tsx';
+import type { VoteDot } from './dots.tsx';
 import type { CellMark } from './cell-mark.tsx';
 
 /** Returns the quorum count shown at the store that started a round: a circle for each voter, in two groups for a joint configuration. */
-export function countOf(round: RoundRow, askerTerm: number, role: string): CellMark {
+export function quorumMarkOf(round: QuorumRoundRow, askerTerm: number, role: string): CellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
-  const dotOf = (store: StoreId): Dot => {
+  const dotOf = (store: StoreId): VoteDot => {
     const answer = answers.find((each) => each.store === store);
     if (answer?.isCounted !== true) return 'none';
     return answer.refusal === null ? 'yes' : 'no';
@@ -27,7 +27,7 @@ export function countOf(round: RoundRow, askerTerm: number, role: string): CellM
 }
 
 /** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. */
-export function answerOf({ what, asker }: RoundRow, answer: Answer): CellMark | null {
+export function answerMarkOf({ what, asker }: QuorumRoundRow, answer: VoterAnswer): CellMark | null {
   const words = say.causes.count;
   const { refusal, other, isCounted } = answer;
   const detail = isCounted ? '' : words.notCounted;

@@ -1,13 +1,13 @@
 import { Check, X } from 'lucide-react';
 import './causes.css';
 
-export type Dot = 'yes' | 'no' | 'none';
+export type VoteDot = 'yes' | 'no' | 'none';
 
 /**
  * The circles of a quorum count, one for each voter: yes, no, or empty for no answer. They are hidden from screen readers, so the caller
  * must also give the count as text.
  */
-export function Dots({ dots }: { dots: readonly Dot[] }) {
+export function VoteDots({ dots }: { dots: readonly VoteDot[] }) {
   return (
     <span className="cause-dots" aria-hidden="true">
       {dots.map((dot, voter) => (

@@ -1,16 +1,16 @@
 import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import { withStageNames } from '../../model/log.ts';
-import { tellOnStage, withNodeNames } from '../base/cause-words.ts';
+import { withDisplayNames } from '../../model/log.ts';
+import { describeCause, withNodeNames } from '../base/cause-words.ts';
 import { regionsById } from '../base/lookup.ts';
 import { shortKey } from '../base/short.ts';
-import { brief } from '../strings/format.ts';
+import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CellMark } from './cell-mark.tsx';
 
 /** The line drawn from something that is stuck to the root cause of the wait, with the lock involved, if any. */
-export interface Hold {
+export interface CauseLine {
   /** Alternative labels for the line, from the longest to the shortest. */
   readonly names: readonly string[];
   /** The processes at which the line ends. */
@@ -18,16 +18,16 @@ export interface Hold {
   readonly lock: { readonly region: RegionId; readonly store: StoreId; readonly mark: CellMark } | null;
 }
 
-export function holdOf(frame: Frame, cause: Cause): Hold {
+export function causeLineOf(frame: Frame, cause: Cause): CauseLine {
   const { says, who } = cause;
   const names = [
-    tellOnStage(says, frame),
-    ...(who.length === 0 ? [] : [withStageNames(withNodeNames(who.join(', ')))]),
+    describeCause(says, frame),
+    ...(who.length === 0 ? [] : [withDisplayNames(withNodeNames(who.join(', ')))]),
   ];
   return { names, ends: who, lock: lockOf(frame, cause) };
 }
 
-function lockOf(frame: Frame, { chain }: Cause): Hold['lock'] {
+function lockOf(frame: Frame, { chain }: Cause): CauseLine['lock'] {
   const link = chain.find((each) => each[0] === 'via.lock');
   if (link === undefined) return null;
   const words = say.causes.line;
@@ -38,6 +38,6 @@ function lockOf(frame: Frame, { chain }: Cause): Hold['lock'] {
   return {
     region,
     store,
-    mark: { is: 'lock', names, detail: words.heldFor(brief(frame.at - since)), dots: [] },
+    mark: { is: 'lock', names, detail: words.heldFor(briefDuration(frame.at - since)), dots: [] },
   };
 }

@@ -1,8 +1,8 @@
-import { short } from '../base/short.ts';
+import { shortValue } from '../base/short.ts';
 import { fit, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
-import { isUnapplied, type LogPicture, type LogRow, type Slot } from '../subjects/log.ts';
-import { changeOf, type Entry, type Write } from '../subjects/replicas.ts';
+import { isUnapplied, type LogPicture, type LogRow, type LogSlot } from '../subjects/log.ts';
+import { regionChangeOf, type Entry, type Write } from '../subjects/replicas.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import './log.css';
 
@@ -12,26 +12,26 @@ const SLOT_PX = 58;
 const TWO_LINES_PX = 34;
 
 /** How many slots wide an entry is: a name such as CommitMerge is longer than a write. */
-export function slotsOf({ rows }: LogPicture, index: number): number {
-  return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && changeOf(entry)))
+export function entryWidthInSlots({ rows }: LogPicture, index: number): number {
+  return rows.some(({ slots }) => slots.some(({ entry }) => entry?.index === index && regionChangeOf(entry)))
     ? 1.7
     : 1;
 }
 
-export function slotsIn(log: LogPicture, indexes: readonly number[]): number {
-  return indexes.reduce((sum, index) => sum + slotsOf(log, index), 0);
+export function totalWidthInSlots(log: LogPicture, indexes: readonly number[]): number {
+  return indexes.reduce((sum, index) => sum + entryWidthInSlots(log, index), 0);
 }
 
 /** Returns the log indexes that fit into `width` pixels, in ascending order. */
-export function indexesIn(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
+export function indexesThatFit(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
   return log.indexes
-    .filter((_, i) => i < 2 || slotsIn(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
+    .filter((_, i) => i < 2 || totalWidthInSlots(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
     .toSorted((a, b) => a - b);
 }
 
 /** Formats a write as `a=1`. A workload's long key is shortened to its first letters. */
-export function writeWords({ key, value }: Write): string {
-  const shown = value === null ? '∅' : short(value);
+export function formatWrite({ key, value }: Write): string {
+  const shown = value === null ? '∅' : shortValue(value);
   // A workload's value begins with its key.
   return shown.startsWith(`${key}=`) ? shown : `${key.length > 6 ? key.slice(0, 2) : key}=${shown}`;
 }
@@ -50,7 +50,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
   const committed = Math.max(...log.rows.map(({ commit }) => commit));
   const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
-  const slotW = w / Math.max(1, slotsIn(log, indexes));
+  const slotW = w / Math.max(1, totalWidthInSlots(log, indexes));
   return (
     <ol
       className="log-entries"
@@ -59,7 +59,7 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
     >
       {slots.map((slot, i) => {
         const state = stateOf(slot, row, committed);
-        const width = slotW * slotsOf(log, slot.index);
+        const width = slotW * entryWidthInSlots(log, slot.index);
         return (
           <li
             key={slot.index}
@@ -86,14 +86,14 @@ export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
 
 type State = keyof typeof say.causes.log.states;
 
-function stateOf({ index, entry, lost }: Slot, { last }: LogRow, committed: number): State | null {
+function stateOf({ index, entry, lost }: LogSlot, { last }: LogRow, committed: number): State | null {
   if (entry !== null) return entry.onDiskAt === null ? 'memory' : 'disk';
   if (lost !== null) return 'lost';
   return index > last && index <= committed ? 'missing' : null;
 }
 
 interface BoxProps {
-  readonly slot: Slot;
+  readonly slot: LogSlot;
   readonly state: State;
   readonly isCommitted: boolean;
   /** True if the entry is waiting to be applied. */
@@ -115,7 +115,7 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
     <span
       className="log-entry"
       data-parts={`entry:${partOf(shown) ?? state}`}
-      data-change={changeOf(shown)}
+      data-change={regionChangeOf(shown)}
       data-unapplied={waits || undefined}
       data-state={state}
       data-term={shown === null ? undefined : shown.term % 4}
@@ -138,14 +138,14 @@ function EntryBox({ slot: { index, entry, lost }, state, isCommitted, waits, w, 
 }
 
 function partOf(entry: Entry | null): string | undefined {
-  return entry?.write ? String(entry.write.value) : changeOf(entry);
+  return entry?.write ? String(entry.write.value) : regionChangeOf(entry);
 }
 
 /** Returns a log entry's label: its write if that fits into `w` pixels, or else its kind. */
 export function labelOf(entry: Entry | null, w = Infinity): { text: string; isWrite: boolean } {
   const font = { px: 12, weight: 500 };
   const write = entry?.write;
-  const values = write ? [writeWords(write), write.value === null ? '∅' : short(write.value)] : [];
+  const values = write ? [formatWrite(write), write.value === null ? '∅' : shortValue(write.value)] : [];
   const value = values.find((each) => each !== '' && textWidth(each, { ...font, mono: true }) <= w - 2);
   const names = namesOf(entry);
   const name = names.find((each) => textWidth(each, font) <= w - 2);
@@ -161,7 +161,7 @@ function namesOf(entry: Entry | null): readonly string[] {
 }
 
 /** The legend of the Raft log picture: what hollow, filled, the line and stripes mean. */
-export function LogKey({ hasUnapplied }: { hasUnapplied: boolean }) {
+export function LogLegend({ hasUnapplied }: { hasUnapplied: boolean }) {
   const { states, committed, unapplied } = say.causes.log;
   return (
     <span className="log-key" aria-hidden="true">

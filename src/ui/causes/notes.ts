@@ -1,17 +1,17 @@
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { isUpstreamLost } from '../base/playable.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { nodeNumberOf } from '../narration/design-verbs/views.ts';
-import { brief } from '../strings/format.ts';
+import { briefDuration } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { reconnectingLinks, waitingBehind } from './backlogs.ts';
-import { statesOf, timersOfProcesses } from './standing.ts';
+import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
+import { storeStatesOf, timersOfProcesses } from './standing.ts';
 import type { StoreState } from './standing.ts';
-import { shareLeft, timeLeft } from './timer.ts';
+import { fractionLeft, formatTimeLeft } from './timer.ts';
 
 /** A short label on the stage, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
 export interface Note {
@@ -35,19 +35,19 @@ export interface Note {
 
 export function notesOf(frame: Frame): Note[] {
   const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): Note[] => {
-    const drawn = drawnAs(says, waitingBehind(says, frame));
-    const sentence = endName(tell(says), frame);
+    const drawn = drawnAs(says, messagesBehindCut(says, frame));
+    const sentence = endpointName(tell(says), frame);
     const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(says))?.id;
     return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
   const reconnecting = reconnectingLinks(frame).map((ends): Note => {
     const words = say.causes.reconnecting;
-    const sentence = namedNote({ ends, words }, (end) => endName(end, frame));
+    const sentence = noteTextWithEnds({ ends, words }, (end) => endpointName(end, frame));
     return { id: sentence, icon: 'timer', ends, isOneWay: false, region: 0, words, sentence };
   });
   const timers = timersOfProcesses(frame).map((timer) => timerNote(timer, frame));
   const states = frame.stores.flatMap((store) =>
-    statesOf(store).map((state) => stateNote(store, state, frame)),
+    storeStatesOf(store).map((state) => stateNote(store, state, frame)),
   );
   const drained = frame.captures
     .filter((capture) => capture.drained)
@@ -60,7 +60,7 @@ export function notesOf(frame: Frame): Note[] {
 }
 
 /** Returns a note's text prefixed with its process or link, for use where the position does not show them. */
-export function namedNote(
+export function noteTextWithEnds(
   { ends, isOneWay, words }: Pick<Note, 'ends' | 'words'> & Partial<Note>,
   nameOf: (end: ProcessId) => string,
 ): string {
@@ -72,13 +72,13 @@ export function faultTagsOf(frame: Frame): string[] {
   if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
   const nameOf = (end: string) => {
     const node = nodeNumberOf(end);
-    return node === undefined ? endName(end, frame) : say.streams.node(node);
+    return node === undefined ? endpointName(end, frame) : say.streams.node(node);
   };
   const faults = summed(frame.faults.map(({ says }) => says)).map((says) => {
     const drawn = drawnAs(says);
     if (drawn === null) return nameOf(tell(says));
     const { region = 0 } = drawn;
-    return namedNote(drawn, region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)));
+    return noteTextWithEnds(drawn, region === 0 ? nameOf : (end) => say.lesson.replica(region, nameOf(end)));
   });
   const stopped = (['down', 'paused'] as const).flatMap((state) => {
     const names = frame.processes.filter(({ health }) => health === state).map(({ id }) => nameOf(id));
@@ -90,11 +90,11 @@ export function faultTagsOf(frame: Frame): string[] {
 function timerNote(timer: TimerRow, frame: Frame): Note {
   const holder = timer.of.split('#')[0] ?? '';
   const { session, storeDown } = say.causes.timers;
-  const left = timeLeft(timer);
-  const common = { icon: 'timer', share: shareLeft(timer) } as const;
+  const left = formatTimeLeft(timer);
+  const common = { icon: 'timer', share: fractionLeft(timer) } as const;
   if (timer.what === 'store-down')
     return { ...noteAt(holder, storeDown(left), frame), ...common, id: `${holder}/down` };
-  const words = holder === timer.owner ? session.own(left) : session.other(left, endName(holder, frame));
+  const words = holder === timer.owner ? session.own(left) : session.other(left, endpointName(holder, frame));
   return { ...noteAt(timer.owner, words, frame), ...common, id: `${timer.owner}/${timer.of}`, holder };
 }
 
@@ -119,7 +119,7 @@ function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id
     isOneWay: false,
     region: 0,
     words,
-    sentence: `${endName(process, frame)}: ${words}`,
+    sentence: `${endpointName(process, frame)}: ${words}`,
   };
 }
 
@@ -133,8 +133,8 @@ function stoppedOf(frame: Frame): Note[] {
   });
 }
 
-export function endName(end: string, frame: Frame): string {
-  return end.startsWith('r-store-') ? say.story.process(end) : withStageNames(withZoneNames(end, frame));
+export function endpointName(end: string, frame: Frame): string {
+  return end.startsWith('r-store-') ? say.story.process(end) : withDisplayNames(withZoneNames(end, frame));
 }
 
 /** Merges faults: delays of one disk or link are summed, and other duplicates are dropped. */
@@ -191,12 +191,12 @@ function drawnAs(
         icon: 'slow',
         ends: [says[1], says[2]],
         isOneWay: says[3] === 'one',
-        words: words.slowLink(brief(says[4])),
+        words: words.slowLink(briefDuration(says[4])),
       };
     case 'fault.link-lossy':
       return { icon: 'cut', ends: [says[1], says[2]], isOneWay: says[3] === 'one', words: words.lossy };
     case 'fault.disk-slow':
-      return { icon: 'disk', ends: [says[1]], words: words.slowDisk(brief(says[2])) };
+      return { icon: 'disk', ends: [says[1]], words: words.slowDisk(briefDuration(says[2])) };
     case 'fault.disk-lies':
       return { icon: 'disk', ends: [says[1]], words: words.diskLies };
     case 'fault.target-error':
@@ -204,7 +204,7 @@ function drawnAs(
     case 'fault.disk-stalled':
       return { icon: 'disk', ends: [says[1]], words: words.diskStalls };
     case 'fault.clock-skewed': {
-      const offset = `${says[2] < 0 ? '−' : '+'}${brief(Math.abs(says[2]))}`;
+      const offset = `${says[2] < 0 ? '−' : '+'}${briefDuration(Math.abs(says[2]))}`;
       return { icon: 'clock', ends: [says[1]], words: says[2] === 0 ? words.drifts : words.clock(offset) };
     }
     case 'fault.worker-stalled':

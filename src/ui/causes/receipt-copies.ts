@@ -4,14 +4,14 @@ import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { compared } from './receipt-data.ts';
+import { equalityReceipt } from './receipt-data.ts';
 import type { KeyRow, RowsReceipt, ValueReceipt } from './receipt-data.ts';
 
 /**
  * The grounds for claiming that the downstream cluster has upstream's data: replication has finished, a checkpoint, or a syncpoint or
  * recovery at `ts`.
  */
-export type Claim =
+export type ReplicationClaim =
   | { readonly is: 'at-rest' }
   | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
   | { readonly is: 'point'; readonly ts: Ts };
@@ -49,7 +49,7 @@ function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): 
 }
 
 /** Returns the timestamps at which to read upstream and downstream in order to check the claim. */
-function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
+function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
   if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
   let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
   for (const { at, event } of records) {
@@ -65,7 +65,11 @@ function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): 
 }
 
 /** Compares upstream and downstream for every key that the claim covers, in key order. */
-export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTime): KeyRow[] {
+export function compareKeysAt(
+  claim: ReplicationClaim,
+  records: readonly TraceRecord[],
+  now: SimTime,
+): KeyRow[] {
   const writes = writesOf(records, now);
   const [upTo, asOf] = boundsOf(claim, records, now);
   const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
@@ -84,7 +88,11 @@ export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTi
   });
 }
 
-export function rowsReceipt(claim: Claim, all: readonly KeyRow[], keys: readonly string[]): RowsReceipt {
+export function rowsReceipt(
+  claim: ReplicationClaim,
+  all: readonly KeyRow[],
+  keys: readonly string[],
+): RowsReceipt {
   const differing = all.filter(({ status }) => status !== 'equal').length;
   const rows = keys.map((key): KeyRow => {
     const row = all.find((each) => each.key === key);
@@ -94,7 +102,7 @@ export function rowsReceipt(claim: Claim, all: readonly KeyRow[], keys: readonly
 }
 
 /** Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts. */
-export function copiedSum(records: readonly TraceRecord[]): ValueReceipt {
+export function downstreamSumReceipt(records: readonly TraceRecord[]): ValueReceipt {
   const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>
     [...accounts].reduce((sum, { value }) => sum + (balanceOf(value) ?? 0), 0);
@@ -114,7 +122,7 @@ export function copiedSum(records: readonly TraceRecord[]): ValueReceipt {
     const sum = sumOf(held.values());
     if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
   }
-  return compared(
+  return equalityReceipt(
     { label: 'upstreamSum', at: null, value: right },
     { label: 'copiedSum', at: worst?.at ?? null, value: worst?.sum ?? null },
   );

@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
 
-export type SlipLabel =
+export type ReceiptSideLabel =
   | 'acked'
   | 'unacked'
   | 'read'
@@ -29,8 +29,8 @@ export type SlipLabel =
   | 'copiedUpTo';
 
 /** One of the two values that a receipt compares, with its label and time. */
-export interface Slip {
-  readonly label: SlipLabel;
+export interface ReceiptSide {
+  readonly label: ReceiptSideLabel;
   /** The key or materialized view that the label refers to. */
   readonly of?: string;
   readonly at: SimTime | null;
@@ -43,8 +43,8 @@ type Holds = boolean | null;
 
 export interface ValueReceipt {
   readonly form: 'value';
-  readonly told: Slip;
-  readonly found: Slip;
+  readonly told: ReceiptSide;
+  readonly found: ReceiptSide;
   /** The relation shown between the two values. Null if they cannot be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
   readonly holds: Holds;
@@ -73,13 +73,13 @@ export interface RowsReceipt {
 export type Receipt = ValueReceipt | RowsReceipt;
 
 /** Returns a receipt for two values that should be equal. */
-export function compared(told: Slip, found: Slip): ValueReceipt {
-  if (found.at === null && found.value === null) return undecided(told, found);
+export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
+  if (found.at === null && found.value === null) return undecidedReceipt(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
 }
 
 /** Returns a receipt without a verdict, for when no answer came: that is neither right nor wrong. */
-export function undecided(told: Slip, found: Slip): ValueReceipt {
+export function undecidedReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
   return { form: 'value', told, found, sign: null, holds: null };
 }

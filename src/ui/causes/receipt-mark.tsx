@@ -1,6 +1,6 @@
 import { say } from '../strings/index.ts';
-import { asBalance, keyInSentence, short } from '../base/short.ts';
-import type { Receipt, RowsReceipt, Slip, ValueReceipt } from './receipt-data.ts';
+import { asBalance, keyInSentence, shortValue } from '../base/short.ts';
+import type { Receipt, RowsReceipt, ReceiptSide, ValueReceipt } from './receipt-data.ts';
 import './receipt.css';
 
 /** Renders a receipt: what was promised, beside what was found. It is plain text, and as wide as its parent. */
@@ -26,11 +26,11 @@ function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
 const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
 /** Formats a receipt's value, shortened so that it can still be distinguished from `other`. */
-function shown(value: Slip['value'], other: Slip['value']): string {
+function shown(value: ReceiptSide['value'], other: ReceiptSide['value']): string {
   if (value === null) return say.breaking.nothing;
   if (typeof value === 'number') return String(value);
   const others = typeof other === 'string' ? [other] : [];
-  return asBalance(value, others) ?? short(value, others);
+  return asBalance(value, others) ?? shortValue(value, others);
 }
 
 function OneValue({ receipt }: { receipt: ValueReceipt }) {
@@ -45,7 +45,7 @@ function OneValue({ receipt }: { receipt: ValueReceipt }) {
 }
 
 /** Labels whose key is shown with the value (`a=4`) rather than before the label. */
-const WITH_KEY: ReadonlySet<Slip['label']> = new Set([
+const WITH_KEY: ReadonlySet<ReceiptSide['label']> = new Set([
   'acked',
   'unacked',
   'read',
@@ -59,8 +59,8 @@ function SlipCard({
   other,
   waitUs,
 }: {
-  slip: Slip;
-  other: Slip['value'];
+  slip: ReceiptSide;
+  other: ReceiptSide['value'];
   waitUs?: number | undefined;
 }) {
   const words = say.receipt;

@@ -4,16 +4,16 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { answerFor, when } from '../../model/words/violations/cases.ts';
-import type { Case } from '../../model/words/violations/cases.ts';
+import { matchViolation, violationCase } from '../../model/words/violations/cases.ts';
+import type { ViolationCase } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { undecided } from './receipt-data.ts';
-import type { Slip, SlipLabel, ValueReceipt } from './receipt-data.ts';
+import { undecidedReceipt } from './receipt-data.ts';
+import type { ReceiptSide, ReceiptSideLabel, ValueReceipt } from './receipt-data.ts';
 import { shortTs } from '../strings/format.ts';
 
 /** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
 interface Order {
-  readonly labels: readonly [bound: SlipLabel, next: SlipLabel];
+  readonly labels: readonly [bound: ReceiptSideLabel, next: ReceiptSideLabel];
   /** The bound and the offending number, as the check reported them. */
   readonly reported: readonly [bound: number, next: number];
   readonly kinds: readonly TraceKind[];
@@ -40,40 +40,40 @@ const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
     event.ts,
 });
 
-const ORDERS: readonly Case<Order | null>[] = [
-  when(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
+const ORDERS: readonly ViolationCase<Order | null>[] = [
+  violationCase(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
     labels: ['granted', 'next'],
     reported: [last, from],
     kinds: ['tso.granted'],
     next: (event) => event.kind === 'tso.granted' && event.last,
   })),
-  when(['tso-window.bound-fell'], ([_id, _pd, savedMs, _before, beforeMs]) => ({
+  violationCase(['tso-window.bound-fell'], ([_id, _pd, savedMs, _before, beforeMs]) => ({
     labels: ['saved', 'next'],
     reported: [beforeMs, savedMs],
     kinds: ['tso.window-saved'],
     next: (event) => event.kind === 'tso.window-saved' && event.savedMs,
     isPlain: true,
   })),
-  when(['causality.earlier'], ([_id, key, ts, _store, acknowledged]) => ({
+  violationCase(['causality.earlier'], ([_id, key, ts, _store, acknowledged]) => ({
     labels: ['stamped', 'nextWrite'],
     reported: [acknowledged, ts],
     kinds: ['client.acked'],
     next: (event) =>
       event.kind === 'client.acked' && event.key === key && event.op !== 'get' && event.ts > 0 && event.ts,
   })),
-  when(['provider-order.went-back'], ([_id, store, ts, [_reason, floor]]) => ({
+  violationCase(['provider-order.went-back'], ([_id, store, ts, [_reason, floor]]) => ({
     labels: ['granted', 'nextWrite'],
     reported: [floor, ts],
     kinds: ['raw.stamped'],
     next: (event) => event.kind === 'raw.stamped' && event.store === store && event.ts,
   })),
-  when(['resolved-ts-safety.late-write'], ([_id, region, _key, ts, _store, _publisher, resolved]) =>
+  violationCase(['resolved-ts-safety.late-write'], ([_id, region, _key, ts, _store, _publisher, resolved]) =>
     belowResolved(region, resolved, ts),
   ),
-  when(['resolved-ts-safety.sent'], ([_id, region, _store, _key, ts, _request, state]) =>
+  violationCase(['resolved-ts-safety.sent'], ([_id, region, _store, _key, ts, _request, state]) =>
     state[0] === 'subscription.resolved' ? belowResolved(region, state[1], ts) : null,
   ),
-  when(['sink-order.beyond-resolved'], ([_id, _capture, _key, ts, span, resolved]) => ({
+  violationCase(['sink-order.beyond-resolved'], ([_id, _capture, _key, ts, span, resolved]) => ({
     labels: ['resolved', 'copied'],
     reported: [resolved, ts],
     kinds: ['puller.resolved', 'sink.wrote'],
@@ -81,14 +81,14 @@ const ORDERS: readonly Case<Order | null>[] = [
     next: (event) => event.kind === 'sink.wrote' && event.span === span && event.ts,
     isLimit: true,
   })),
-  when(['owner-writes.went-back'], ([_id, changefeed, before, checkpoint]) => ({
+  violationCase(['owner-writes.went-back'], ([_id, changefeed, before, checkpoint]) => ({
     labels: ['checkpoint', 'next'],
     reported: [before, checkpoint],
     kinds: ['changefeed.persisted'],
     next: (event) =>
       event.kind === 'changefeed.persisted' && event.changefeed === changefeed && event.checkpoint,
   })),
-  when(['sink-memory.over-quota'], ([_id, store, used, quota]) => ({
+  violationCase(['sink-memory.over-quota'], ([_id, store, used, quota]) => ({
     labels: ['quota', 'used'],
     reported: [quota, used],
     kinds: ['cdc.sink-memory'],
@@ -100,7 +100,7 @@ const ORDERS: readonly Case<Order | null>[] = [
 ];
 
 /** Every kind of trace record that `ORDERS` reads. */
-export const PROMISE_KINDS: readonly TraceKind[] = [
+export const PROMISE_TRACE_KINDS: readonly TraceKind[] = [
   'tso.granted',
   'tso.window-saved',
   'client.acked',
@@ -114,14 +114,14 @@ export const PROMISE_KINDS: readonly TraceKind[] = [
   'changefeed.persisted',
 ];
 
-const orderOf = (says: ViolationStatement): Order | null => answerFor(ORDERS, says) ?? null;
+const orderOf = (says: ViolationStatement): Order | null => matchViolation(ORDERS, says) ?? null;
 
 export const promiseKindsFor = (says: ViolationStatement): readonly TraceKind[] => orderOf(says)?.kinds ?? [];
 
-export const hasTwoNumbers = (says: ViolationStatement): boolean => orderOf(says) !== null;
+export const isOrderViolation = (says: ViolationStatement): boolean => orderOf(says) !== null;
 
 /** True if the violation is of a progress guarantee, which stalls a changefeed when broken. */
-export const isOfProgress = ([name]: ViolationStatement): boolean =>
+export const isProgressViolation = ([name]: ViolationStatement): boolean =>
   name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
 
 /**
@@ -136,7 +136,8 @@ export function promiseReceipt(
 ): ValueReceipt | null {
   const [check = ''] = says[0].split('.');
   const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
-  if (isOfProgress(says)) return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
+  if (isProgressViolation(says))
+    return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
   const isReported = records.some(
     (record) =>
       record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
@@ -145,9 +146,9 @@ export function promiseReceipt(
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
-  const told: Slip = { label: order.labels[0], at: null, value: shown(bound) };
-  const found: Slip = { label: order.labels[1], at: nextAt, value: shown(next) };
-  if (bound === null || next === null) return undecided(told, found);
+  const told: ReceiptSide = { label: order.labels[0], at: null, value: shown(bound) };
+  const found: ReceiptSide = { label: order.labels[1], at: nextAt, value: shown(next) };
+  if (bound === null || next === null) return undecidedReceipt(told, found);
   const sign = signOf(bound, next);
   return { form: 'value', told, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
 }

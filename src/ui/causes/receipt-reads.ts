@@ -1,11 +1,11 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ClientOp, TraceRecord } from '../../model/trace.ts';
-import { compared, undecided } from './receipt-data.ts';
-import type { Slip, ValueReceipt } from './receipt-data.ts';
+import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
+import type { ReceiptSide, ValueReceipt } from './receipt-data.ts';
 
 /** A read that began at `since`, and the value that was acknowledged last before it. */
-export interface ReadAsked {
+export interface ReadQuery {
   readonly key: string;
   readonly client: ProcessId;
   readonly since: SimTime;
@@ -61,12 +61,12 @@ function ackedBefore(operations: readonly Operation[], moment: SimTime): Operati
     .at(-1);
 }
 
-export function readAsked(
+export function readQueryOf(
   records: readonly TraceRecord[],
   key: string,
   client: ProcessId,
   at: SimTime,
-): ReadAsked {
+): ReadQuery {
   const operations = operationsOn(records, key);
   const since =
     operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
@@ -77,8 +77,8 @@ export function readAsked(
  * Returns the client's read that began nearest to `since`. The match is not exact, because a workload's timing differs once two runs have
  * diverged.
  */
-export function readOf(
-  { client, since }: ReadAsked,
+export function nearestRead(
+  { client, since }: ReadQuery,
   operations: readonly Operation[],
 ): Operation | undefined {
   return operations
@@ -86,21 +86,21 @@ export function readOf(
     .sort((a, b) => Math.abs(a.since - since) - Math.abs(b.since - since))[0];
 }
 
-export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): ValueReceipt {
+export function readReceipt(asked: ReadQuery, records: readonly TraceRecord[]): ValueReceipt {
   const { key } = asked;
   const operations = operationsOn(records, key);
-  const read = readOf(asked, operations);
-  const slipOf = (write: Operation | undefined, by: SimTime): Slip =>
+  const read = nearestRead(asked, operations);
+  const slipOf = (write: Operation | undefined, by: SimTime): ReceiptSide =>
     write === undefined || write.at > by
       ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
       : { label: 'acked', of: key, at: write.at, value: write.value };
   const writes = operations.filter((each) => each.writes);
   const same = writes.findLast(({ value }) => value === asked.written);
   if (read === undefined || read.at === Infinity) {
-    const found: Slip = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
-    return undecided(slipOf(same, Number.MAX_VALUE), found);
+    const found: ReceiptSide = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
+    return undecidedReceipt(slipOf(same, Number.MAX_VALUE), found);
   }
-  const found: Slip = { label: 'read', of: key, at: read.at, value: read.got };
+  const found: ReceiptSide = { label: 'read', of: key, at: read.at, value: read.got };
   const last = ackedBefore(operations, read.since);
   // A write that was under way may have taken effect, whether or not its client heard of it.
   const seen =
@@ -109,7 +109,7 @@ export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): 
       : (writes.findLast(
           ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
         ) ?? last);
-  const receipt = compared(slipOf(seen, read.at), found);
+  const receipt = equalityReceipt(slipOf(seen, read.at), found);
   return receipt.holds === true &&
     same !== undefined &&
     same !== seen &&
@@ -126,7 +126,7 @@ export function swapReceipt(key: string, at: SimTime, records: readonly TraceRec
     .sort((a, b) => a.at - b.at);
   const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);
   const before = swap === undefined ? undefined : won[won.indexOf(swap) - 1];
-  return compared(
+  return equalityReceipt(
     { label: 'swapped', of: key, at: before?.at ?? null, value: before?.value ?? null },
     { label: 'swapFound', of: key, at: swap?.at ?? null, value: swap?.expected ?? null },
   );

@@ -4,30 +4,30 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { accountsAt, sumReadOf } from '../subjects/accounts.ts';
-import { CLIENT_KINDS, kindsFor } from '../subjects/kinds.ts';
-import { copiedSum, keysAt, rowsReceipt } from './receipt-copies.ts';
-import type { Claim } from './receipt-copies.ts';
-import { compared, undecided } from './receipt-data.ts';
+import { CLIENT_TRACE_KINDS, traceKindsFor } from '../subjects/kinds.ts';
+import { downstreamSumReceipt, compareKeysAt, rowsReceipt } from './receipt-copies.ts';
+import type { ReplicationClaim } from './receipt-copies.ts';
+import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';
 import type { Receipt } from './receipt-data.ts';
-import { PROMISE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promises.ts';
-import { readAsked, readReceipt, swapReceipt } from './receipt-reads.ts';
-import type { ReadAsked } from './receipt-reads.ts';
+import { PROMISE_TRACE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promises.ts';
+import { readQueryOf, readReceipt, swapReceipt } from './receipt-reads.ts';
+import type { ReadQuery } from './receipt-reads.ts';
 
 /** What a receipt compares. It is derived from the run with the violation, and can be evaluated on any run of the same story. */
-export type Question =
-  | ({ readonly is: 'read' } & ReadAsked)
+export type ReceiptQuery =
+  | ({ readonly is: 'read' } & ReadQuery)
   | { readonly is: 'swap'; readonly key: string; readonly at: SimTime }
   | { readonly is: 'sum'; readonly at: SimTime }
   | { readonly is: 'copied-sum' }
   /** A comparison of upstream and downstream rows, of which `keys` are shown. */
-  | { readonly is: 'rows'; readonly claim: Claim; readonly keys: readonly string[] }
+  | { readonly is: 'rows'; readonly claim: ReplicationClaim; readonly keys: readonly string[] }
   | { readonly is: 'view'; readonly stream: string; readonly view: string; readonly epoch: number }
   | { readonly is: 'promise'; readonly says: ViolationStatement; readonly at: SimTime };
 
 type Records = readonly TraceRecord[];
 
 const ROWS_SHOWN = 3;
-const ACCOUNT_KINDS = kindsFor({ is: 'accounts' });
+const ACCOUNT_KINDS = traceKindsFor({ is: 'accounts' });
 const COPY_KINDS: readonly TraceKind[] = [
   'raw.proposed',
   'txn.commit-proposed',
@@ -37,17 +37,17 @@ const COPY_KINDS: readonly TraceKind[] = [
 ];
 
 /** Every kind of trace record that any receipt reads. An engine must keep these records from the start of the run. */
-export const RECEIPT_KINDS: readonly TraceKind[] = [
+export const RECEIPT_TRACE_KINDS: readonly TraceKind[] = [
   ...new Set<TraceKind>([
-    ...CLIENT_KINDS,
+    ...CLIENT_TRACE_KINDS,
     ...ACCOUNT_KINDS,
     ...COPY_KINDS,
-    ...PROMISE_KINDS,
+    ...PROMISE_TRACE_KINDS,
     'stream.committed',
   ]),
 ];
 
-export function topicOf([name]: ViolationStatement): Question['is'] {
+export function receiptTopicOf([name]: ViolationStatement): ReceiptQuery['is'] {
   switch (name) {
     case 'linearizability.read':
     case 'read-your-writes.older':
@@ -72,10 +72,10 @@ export function topicOf([name]: ViolationStatement): Question['is'] {
 
 /** Returns the kinds of trace record needed to build the receipts for this violation. */
 export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] {
-  switch (topicOf(says)) {
+  switch (receiptTopicOf(says)) {
     case 'read':
     case 'swap':
-      return CLIENT_KINDS;
+      return CLIENT_TRACE_KINDS;
     case 'sum':
       return ACCOUNT_KINDS;
     case 'copied-sum':
@@ -89,9 +89,9 @@ export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] 
 }
 
 /** Returns what a receipt should compare for a violation. `records` are from the run in which the check reported the violation at `at`. */
-export function questionOf(says: ViolationStatement, at: SimTime, records: Records): Question {
-  const rows = (claim: Claim): Question => {
-    const wrong = keysAt(claim, records, at).filter(({ status }) => status !== 'equal');
+export function receiptQueryOf(says: ViolationStatement, at: SimTime, records: Records): ReceiptQuery {
+  const rows = (claim: ReplicationClaim): ReceiptQuery => {
+    const wrong = compareKeysAt(claim, records, at).filter(({ status }) => status !== 'equal');
     // List one key of each status first: three missing keys would hide that others are stale.
     const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
     const keys = [...new Set([...firsts, ...wrong])].slice(0, ROWS_SHOWN).map(({ key }) => key);
@@ -101,7 +101,7 @@ export function questionOf(says: ViolationStatement, at: SimTime, records: Recor
     case 'linearizability.read':
     case 'read-your-writes.older':
     case 'read-your-writes.never-written':
-      return { is: 'read', ...readAsked(records, says[1], says[2], at) };
+      return { is: 'read', ...readQueryOf(records, says[1], says[2], at) };
     case 'linearizability.swapped':
       return { is: 'swap', key: says[1], at };
     case 'bank-sum.other-sum':
@@ -122,7 +122,7 @@ export function questionOf(says: ViolationStatement, at: SimTime, records: Recor
 }
 
 /** Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. */
-export function receiptOf(question: Question, frame: Frame, records: Records): Receipt | null {
+export function receiptOf(question: ReceiptQuery, frame: Frame, records: Records): Receipt | null {
   switch (question.is) {
     case 'read':
       return readReceipt(question, records);
@@ -136,15 +136,15 @@ export function receiptOf(question: Question, frame: Frame, records: Records): R
         : all;
       const last = sums.find(({ at }) => at >= question.at) ?? sums.at(-1);
       const first = sums.find(({ balances }) => [...balances.keys()].every((key) => last?.balances.has(key)));
-      return compared(
+      return equalityReceipt(
         { label: 'firstSum', at: first?.at ?? null, value: first?.sum ?? null },
         { label: 'sum', at: last?.at ?? null, value: last?.sum ?? null },
       );
     }
     case 'copied-sum':
-      return copiedSum(records);
+      return downstreamSumReceipt(records);
     case 'rows':
-      return rowsReceipt(question.claim, keysAt(question.claim, records, frame.at), question.keys);
+      return rowsReceipt(question.claim, compareKeysAt(question.claim, records, frame.at), question.keys);
     case 'view':
       return viewReceipt(question, records);
     case 'promise':
@@ -156,7 +156,10 @@ export function receiptOf(question: Question, frame: Frame, records: Records): R
  * Builds the receipt for a materialized view. The trace has its rows only as a count and a digest, so the check's verdict decides whether
  * they are right.
  */
-function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>, records: Records): Receipt {
+function viewReceipt(
+  { stream, view, epoch }: Extract<ReceiptQuery, { is: 'view' }>,
+  records: Records,
+): Receipt {
   let commit: { at: SimTime; epoch: number; rows: number } | null = null;
   const expected = new Map<number, number>();
   for (const { at, event } of records) {
@@ -167,7 +170,7 @@ function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>,
     }
   }
   if (commit === null)
-    return undecided(
+    return undecidedReceipt(
       { label: 'defined', of: view, at: null, value: null },
       { label: 'published', of: view, at: null, value: null },
     );
@@ -188,17 +191,17 @@ function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>,
 }
 
 /** Returns the receipt shown above a bank's accounts: the total after a disaster, or else the newest wrong total that a reader got. */
-export function receiptAt(frame: Frame, records: Records): Receipt | null {
+export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);
   const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);
   const [first] = reads;
   if (cluster === 'recovery' && first !== undefined && accounts.length > 0)
-    return compared(
+    return equalityReceipt(
       { label: 'firstSum', at: first.at, value: first.sum },
       { label: 'copiedSum', at: frame.at, value: sum },
     );
   for (const { at, event } of past.toReversed())
-    if (event.kind === 'check.violated' && topicOf(event.says) === 'sum')
-      return receiptOf(questionOf(event.says, at, past), frame, past);
+    if (event.kind === 'check.violated' && receiptTopicOf(event.says) === 'sum')
+      return receiptOf(receiptQueryOf(event.says, at, past), frame, past);
   return null;
 }

@@ -1,22 +1,22 @@
 import type { TimerRow } from '../../model/waits.ts';
-import { longSpan } from '../strings/format.ts';
+import { formatLongDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CellMark } from './cell-mark.tsx';
 import { shortKey } from '../base/short.ts';
 
 /** Formats a timer's remaining time, as `0.25 s`. Two decimals distinguish the timers of one election. */
-export function timeLeft({ leftUs }: TimerRow): string {
-  if (leftUs >= 60e6) return longSpan(leftUs);
+export function formatTimeLeft({ leftUs }: TimerRow): string {
+  if (leftUs >= 60e6) return formatLongDuration(leftUs);
   return `${(leftUs / 1e6).toFixed(leftUs < 9_995_000 ? 2 : 1)} s`;
 }
 
-export function shareLeft({ leftUs, fullUs }: TimerRow): number {
+export function fractionLeft({ leftUs, fullUs }: TimerRow): number {
   return Math.min(1, leftUs / fullUs);
 }
 
 /** Returns a timer's cell mark, a bar that drains. `rivals` are the Region's other timers; the first of each kind to expire is bold. */
-export function timerOf(timer: TimerRow, rivals: readonly TimerRow[]): CellMark {
-  const left = timeLeft(timer);
+export function timerMarkOf(timer: TimerRow, rivals: readonly TimerRow[]): CellMark {
+  const left = formatTimeLeft(timer);
   const { what, of } = timer;
   const words = what === 'session' || what === 'store-down' ? null : say.causes.timers[what];
   const isFirst = rivals.every((rival) => rival.what !== what || rival.leftUs >= timer.leftUs);
@@ -25,6 +25,6 @@ export function timerOf(timer: TimerRow, rivals: readonly TimerRow[]): CellMark 
     names: words === null ? [left] : [words.long(left, shortKey(of)), words.short(left), left],
     detail: '',
     dots: [],
-    bar: { share: shareLeft(timer), isFirst },
+    bar: { share: fractionLeft(timer), isFirst },
   };
 }

@@ -11,11 +11,11 @@ import { lagsUntil } from './lag.ts';
 import { latencyScale } from './latency-scale.ts';
 import { latencyLayers } from './latency.ts';
 import { shapesOf } from './layout.ts';
-import { BREAK_US, runsOf, stepped } from './samples.ts';
+import { LINE_BREAK_US, lineSegmentsOf, stepped } from './samples.ts';
 import { depthScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
 import { ticksOn } from './time-axis.ts';
-import { columnShareOf, momentAt, xOf } from './time-scale.ts';
+import { fractionByColumns, momentAt, xOf } from './time-scale.ts';
 
 const S = 1_000_000;
 const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
@@ -65,7 +65,7 @@ describe('scales', () => {
 
   test('of columns give moments a microsecond apart a column each', () => {
     const shares = [0, 499.5, 999, 1_000, 2_000, 9_000].map((at) =>
-      columnShareOf([0, 999, 1_000, 2_000], at),
+      fractionByColumns([0, 999, 1_000, 2_000], at),
     );
     expect(shares).toEqual([0, 0.125, 0.25, 0.5, 0.75, 0.75]);
   });
@@ -121,15 +121,18 @@ describe('a line', () => {
   });
 
   test('breaks after a second without a sample, and at NaN', () => {
-    expect(runsOf(flat(0, BREAK_US - 1, 2 * BREAK_US - 1))).toEqual([
-      flat(0, BREAK_US - 1),
-      flat(2 * BREAK_US - 1),
+    expect(lineSegmentsOf(flat(0, LINE_BREAK_US - 1, 2 * LINE_BREAK_US - 1))).toEqual([
+      flat(0, LINE_BREAK_US - 1),
+      flat(2 * LINE_BREAK_US - 1),
     ]);
-    expect(runsOf([...flat(0), { at: 1, value: Number.NaN }, ...flat(2)])).toEqual([flat(0), flat(2)]);
+    expect(lineSegmentsOf([...flat(0), { at: 1, value: Number.NaN }, ...flat(2)])).toEqual([
+      flat(0),
+      flat(2),
+    ]);
   });
 
   test('joins neighbouring buckets however long they are', () => {
-    expect(runsOf(flat(0, 4 * S, 12 * S), 4 * S)).toEqual([flat(0, 4 * S), flat(12 * S)]);
+    expect(lineSegmentsOf(flat(0, 4 * S, 12 * S), 4 * S)).toEqual([flat(0, 4 * S), flat(12 * S)]);
   });
 
   test('of counts holds each value until the next', () => {

@@ -1,9 +1,9 @@
 import type { SimTime } from '../../model/time.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import type { Lettering, Stroke } from '../base/pen.ts';
+import type { TextStyle, Stroke } from '../base/pen.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import type { Scale } from './scales.ts';
-import type { Common, Shape } from './shapes.ts';
+import type { ShapeStyle, Shape } from './shapes.ts';
 
 /** Vertically stacked plots on one time axis. The plots and the axis have the same left and right edges. */
 export interface Chart {
@@ -65,7 +65,7 @@ interface Described {
 }
 
 /** A line through measurements, which breaks where there were none for a long time. */
-interface Line extends Common, Stroke, Described {
+interface Line extends ShapeStyle, Stroke, Described {
   readonly is: 'line';
   readonly samples: readonly Sample[];
   /** The duration that each sample covers. */
@@ -73,26 +73,26 @@ interface Line extends Common, Stroke, Described {
 }
 
 /** A line for a value that exists at every moment, such as a lag. Only a NaN sample breaks the line. */
-interface Curve extends Common, Stroke, Described {
+interface Curve extends ShapeStyle, Stroke, Described {
   readonly is: 'curve';
   readonly samples: readonly Sample[];
 }
 
 /** A filled area between the samples and `base`, which is a constant or other samples. */
-interface Area extends Common {
+interface Area extends ShapeStyle {
   readonly is: 'area';
   readonly samples: readonly Sample[];
   readonly base: number | readonly Sample[];
 }
 
 /** A shaded time range, over the whole height of the plot. */
-interface Band extends Common {
+interface Band extends ShapeStyle {
   readonly is: 'band';
   readonly from: SimTime;
   readonly to: SimTime;
 }
 
-interface Dots extends Common, Described {
+interface Dots extends ShapeStyle, Described {
   readonly is: 'dots';
   readonly samples: readonly Sample[];
   readonly radius: number;
@@ -100,18 +100,18 @@ interface Dots extends Common, Described {
 }
 
 /** A vertical line at a moment. */
-interface Mark extends Common, Stroke {
+interface Mark extends ShapeStyle, Stroke {
   readonly is: 'mark';
   readonly at: SimTime;
 }
 
 /** A horizontal line at a value. */
-interface Level extends Common, Stroke {
+interface Level extends ShapeStyle, Stroke {
   readonly is: 'level';
   readonly value: number;
 }
 
-interface Label extends Common, Lettering {
+interface Label extends ShapeStyle, TextStyle {
   readonly is: 'label';
   readonly sample: Sample;
   /** The label's offset from its sample, in pixels. */

@@ -2,7 +2,17 @@ import { expect, test } from 'vitest';
 import { outcomeWith } from '../../model/testing.ts';
 import { latencyLayers } from './latency.ts';
 import type { Latencies } from './latency.ts';
-import { COLOURS, inMs, journalWith, layersOf, MS, pointsOf, S, waitingFor, writeAt } from './testing.ts';
+import {
+  COLOURS,
+  formatSamplesInMs,
+  journalWith,
+  layersOf,
+  MS,
+  pointsOf,
+  S,
+  outcomeWithWait,
+  writeAt,
+} from './testing.ts';
 
 function plotOf(parts: Partial<Latencies>) {
   const usual = { journal: journalWith(), outcome: outcomeWith(), now: 4 * S, medianUs: 10 * MS };
@@ -10,11 +20,15 @@ function plotOf(parts: Partial<Latencies>) {
 }
 /** Returns the start, middle and end of each waiting write's rising curve. */
 const climbsOf = (parts: Partial<Latencies>) =>
-  layersOf(plotOf(parts), 'curve').map(({ samples }) => inMs(samples.filter((_, i) => i % 8 === 0)));
+  layersOf(plotOf(parts), 'curve').map(({ samples }) =>
+    formatSamplesInMs(samples.filter((_, i) => i % 8 === 0)),
+  );
 
 test('the line of the slowest writes leaps only from where the slow write began', () => {
   const lineOf = (...points: [number, number][]) =>
-    inMs(layersOf(plotOf({ journal: journalWith({ slowest: pointsOf(...points) }) }), 'line')[0]?.samples);
+    formatSamplesInMs(
+      layersOf(plotOf({ journal: journalWith({ slowest: pointsOf(...points) }) }), 'line')[0]?.samples,
+    );
   expect(lineOf([1_000, 3], [2_000, 100])).toBe('1000:3 1900:3 2000:100');
   expect(lineOf([1_000, 3], [2_000, 12])).toBe('1000:3 2000:12');
   expect(lineOf([1_950, 3], [2_000, 100])).toBe('1950:3 2000:100');
@@ -31,8 +45,8 @@ test('a write counts as waiting beyond both the journal’s limit and five times
 });
 
 test('the oldest write that waits climbs to the playhead, also if the journal lacks it', () => {
-  expect(climbsOf({ outcome: waitingFor(1_000) })).toEqual(['3010:10 3100:100 4000:1000']);
-  expect(climbsOf({ outcome: waitingFor(1_000), now: 2 * S })).toEqual([]);
+  expect(climbsOf({ outcome: outcomeWithWait(1_000) })).toEqual(['3010:10 3100:100 4000:1000']);
+  expect(climbsOf({ outcome: outcomeWithWait(1_000), now: 2 * S })).toEqual([]);
 });
 
 test('with outcomes shown, each write has the dot of its outcome, and all but answered ones are larger', () => {
@@ -40,7 +54,9 @@ test('with outcomes shown, each write has the dot of its outcome, and all but an
   const dots = layersOf(plotOf({ journal, showsOutcomes: true }), 'dots').filter(
     ({ samples }) => samples.length > 0,
   );
-  expect(dots.map(({ data, radius, samples }) => [data?.['data-outcome'], radius, inMs(samples)])).toEqual([
+  expect(
+    dots.map(({ data, radius, samples }) => [data?.['data-outcome'], radius, formatSamplesInMs(samples)]),
+  ).toEqual([
     ['acked', 2, '1003:3'],
     ['waiting', 3, '4000:10'],
   ]);

@@ -1,4 +1,4 @@
-import type { Twins } from '../../model/experiment.ts';
+import type { PairedWrite } from '../../model/experiment.ts';
 import { hasFailed, latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
-import { describeAs } from './readout.ts';
+import { tooltipFormatter } from './readout.ts';
 import { samplesOf } from './samples.ts';
 import { gapLayers, waitingSince } from './silence.ts';
 
@@ -28,11 +28,11 @@ export interface Latencies {
   /** If true, aborted and pending writes are highlighted as well as failed ones. */
   readonly showsOutcomes?: boolean;
   /** The run to compare with, and writes that were made in both. */
-  readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly Twins[] } | null;
+  readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly PairedWrite[] } | null;
 }
 
 /** Returns the line style of a comparison run. The line is wide, so that it stays visible under an identical line. */
-export function twinStyle(colours: Palette) {
+export function comparisonLineStyle(colours: Palette) {
   return { colour: colours.ink3, width: 4, dashes: [6, 4], opacity: 0.5, data: { 'data-curve': 'former' } };
 }
 
@@ -59,7 +59,7 @@ export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer
       colour: colours.ink,
       width: 1.5,
       data: { 'data-curve': 'now' },
-      describe: describeAs(say.range.slowest),
+      describe: tooltipFormatter(say.range.slowest),
     },
     ...climbLayers(latencies, colours),
     ...oldestLayers(latencies, colours),
@@ -70,7 +70,7 @@ function dotLayers(
   { journal, now, dotRadius, dotColour, showsOutcomes = false }: Latencies,
   colours: Palette,
 ): PlotLayer[] {
-  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => endOf(write, now));
+  const endsOf = (writes: readonly WriteRow[]) => writes.map((write) => writeEndSample(write, now));
   const plain = { is: 'dots', radius: dotRadius, colour: dotColour ?? colours.ink2, opacity: 0.42 } as const;
   if (!showsOutcomes) {
     const ended = journal.writes.filter(({ until }) => until !== null && until <= now);
@@ -89,8 +89,12 @@ function dotLayers(
 }
 
 /** Draws the comparison run: its slowest writes as a dashed line, and its write of each pair as a hollow dot. */
-function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours: Palette): PlotLayer[] {
-  const pairLayers = ({ at, withUs, withoutUs }: Twins): PlotLayer[] => {
+function twinLayers(
+  { slowest }: JournalWindow,
+  pairs: readonly PairedWrite[],
+  colours: Palette,
+): PlotLayer[] {
+  const pairLayers = ({ at, withUs, withoutUs }: PairedWrite): PlotLayer[] => {
     const own = { at, value: withUs };
     const other = { at, value: withoutUs };
     return [
@@ -103,8 +107,8 @@ function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours
     {
       is: 'line',
       samples: samplesOf(slowest),
-      ...twinStyle(colours),
-      describe: describeAs(say.range.otherRun(say.range.slowest)),
+      ...comparisonLineStyle(colours),
+      describe: tooltipFormatter(say.range.otherRun(say.range.slowest)),
     },
     ...pairs.flatMap(pairLayers),
   ];
@@ -115,7 +119,7 @@ function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): P
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
   return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
-    const end = endOf(write, now);
+    const end = writeEndSample(write, now);
     return [
       { is: 'curve', samples: climbTo(end, medianUs), colour: colours.accent, width: 1.3, opacity: 0.7 },
       { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
@@ -143,7 +147,7 @@ function climbTo(end: Sample, medianUs: number | null): Sample[] {
 }
 
 /** Returns the position of a write's dot: its end time and its latency. */
-export function endOf(write: WriteRow, now: SimTime): Sample {
+export function writeEndSample(write: WriteRow, now: SimTime): Sample {
   const value = latencyOf(write, now);
   return { at: write.at + value, value };
 }

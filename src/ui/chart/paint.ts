@@ -1,5 +1,5 @@
 import { roundRect } from '../base/canvas.ts';
-import { dot, faded, stroke, trace, write } from '../base/pen.ts';
+import { drawDot, withOpacity, stroke, tracePath, drawText } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
 import type { Shape } from './shapes.ts';
 
@@ -7,7 +7,7 @@ import type { Shape } from './shapes.ts';
 export function paintShapes(pen: Pen, shapes: readonly Shape[]): void {
   for (const shape of shapes) {
     if (shape.opacity === undefined) paintShape(pen, shape);
-    else faded(pen, shape.opacity, () => paintShape(pen, shape));
+    else withOpacity(pen, shape.opacity, () => paintShape(pen, shape));
   }
 }
 
@@ -18,15 +18,15 @@ function paintShape(pen: Pen, shape: Shape): void {
       stroke(pen, shape.points, shape);
       break;
     case 'polygon':
-      trace(pen, shape.points);
+      tracePath(pen, shape.points);
       ctx.fillStyle = shape.colour;
       ctx.fill();
       break;
     case 'circles':
-      for (const point of shape.points) dot(pen, point, shape.radius, shape.colour, shape.outline);
+      for (const point of shape.points) drawDot(pen, point, shape.radius, shape.colour, shape.outline);
       break;
     case 'text':
-      write(pen, shape.words, shape.x, shape.y, shape);
+      drawText(pen, shape.words, shape.x, shape.y, shape);
       break;
     case 'panel':
       ctx.save();

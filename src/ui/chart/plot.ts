@@ -1,7 +1,7 @@
 import type { Point } from '../base/geometry.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from './chart.ts';
-import { runsOf } from './samples.ts';
+import { lineSegmentsOf } from './samples.ts';
 import { horizontal, panel, text, vertical } from './shapes.ts';
 import type { Shape } from './shapes.ts';
 import { xOf } from './time-scale.ts';
@@ -44,7 +44,9 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
     case 'line':
     case 'curve': {
       const runs =
-        layer.is === 'line' ? runsOf(layer.samples, layer.bucketUs) : runsOf(layer.samples, Infinity);
+        layer.is === 'line'
+          ? lineSegmentsOf(layer.samples, layer.bucketUs)
+          : lineSegmentsOf(layer.samples, Infinity);
       return runs.map((run) => ({ ...layer, is: 'polyline', points: run.map(pointOf) }));
     }
     case 'area':

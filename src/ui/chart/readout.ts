@@ -5,7 +5,7 @@ import type { Point } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { Plot, Sample, TimeAxis } from './chart.ts';
 import { yOf } from './plot.ts';
-import { runsOf } from './samples.ts';
+import { lineSegmentsOf } from './samples.ts';
 import { xOf } from './time-scale.ts';
 
 /** The tooltip text of a measurement, and the point at which the measurement is drawn. */
@@ -29,7 +29,7 @@ export function readoutAt(
     const runs =
       layer.is === 'dots'
         ? layer.samples.map((dot) => [dot])
-        : runsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity);
+        : lineSegmentsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity);
     return runs.map((samples) => ({
       samples,
       describe,
@@ -58,7 +58,7 @@ function distanceBetween(a: Point, b: Point): number {
 }
 
 /** Returns a tooltip formatter for the line called `name`: a sample's value, with its time below. */
-export function describeAs(name: string, format: (value: number) => string = formatDuration) {
+export function tooltipFormatter(name: string, format: (value: number) => string = formatDuration) {
   return ({ at, value }: Sample) =>
     `${say.range.reading(name, format(value))}\n${say.latency.at(formatMoment(at))}`;
 }

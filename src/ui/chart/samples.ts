@@ -2,10 +2,10 @@ import type { LagPoint } from '../../model/journal.ts';
 import type { Sample } from './chart.ts';
 
 /** A line breaks where nothing was measured for this long. */
-export const BREAK_US = 1_000_000;
+export const LINE_BREAK_US = 1_000_000;
 
 /** Splits samples into the unbroken segments of a line. The duration that a sample covers, `bucketUs`, does not count as a gap. */
-export function runsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
+export function lineSegmentsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
   const runs: Sample[][] = [];
   let last: Sample | null = null;
   for (const sample of samples) {
@@ -13,7 +13,7 @@ export function runsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
       last = null;
       continue;
     }
-    if (last === null || sample.at - last.at - bucketUs >= BREAK_US) runs.push([sample]);
+    if (last === null || sample.at - last.at - bucketUs >= LINE_BREAK_US) runs.push([sample]);
     else runs.at(-1)?.push(sample);
     last = sample;
   }

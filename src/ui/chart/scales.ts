@@ -22,7 +22,7 @@ export function logScale(low: number, high: number): Scale {
 }
 
 /** Returns the range of the resolved-ts view's (tide's) lag axis, with a margin beyond the worst lag. */
-export function depthFor(worstUs: number): number {
+export function lagAxisDepthFor(worstUs: number): number {
   return roundUp(Math.max(500_000, worstUs * 1.22), [1, 2, 3, 5, 8]);
 }
 

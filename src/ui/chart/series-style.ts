@@ -17,7 +17,7 @@ const ADDED = {
   Record<SeriesId, { plot: 'latency' | 'lag'; colour: keyof Palette; dashes: readonly number[] }>
 >;
 
-export interface AddedCurve {
+export interface OptionalCurve {
   readonly id: LineId;
   readonly name: string;
   readonly plot: 'latency' | 'lag';
@@ -28,20 +28,20 @@ export interface AddedCurve {
  * Returns every optional curve of a run. Each materialized view adds a curve of its age, with one colour per view and one dash pattern per
  * cluster.
  */
-export function curvesOnOffer(series: SeriesWindow | null, colours: Palette): AddedCurve[] {
-  const fixed = (Object.keys(ADDED) as (keyof typeof ADDED)[]).map((id): AddedCurve => {
+export function optionalCurves(series: SeriesWindow | null, colours: Palette): OptionalCurve[] {
+  const fixed = (Object.keys(ADDED) as (keyof typeof ADDED)[]).map((id): OptionalCurve => {
     const { plot, colour, dashes } = ADDED[id];
     return { id, name: say.series[id], plot, stroke: { colour: colours[colour], dashes, width: 1.6 } };
   });
   const ages = Object.keys(series?.values ?? {})
-    .filter(isAge)
+    .filter(isViewAgeSeries)
     .sort();
   const placeOf = (id: string, part: 0 | 1) =>
     [...new Set(ages.map((each) => each.split('/')[part]))].indexOf(id.split('/')[part]);
   const ageColours = [colours.s1, colours.s3, colours.s4, colours.ink, colours.s2];
   return [
     ...fixed,
-    ...ages.map((id): AddedCurve => ({
+    ...ages.map((id): OptionalCurve => ({
       id,
       name: id.slice('age:'.length),
       plot: 'latency',
@@ -54,6 +54,6 @@ export function curvesOnOffer(series: SeriesWindow | null, colours: Palette): Ad
   ];
 }
 
-export function isAge(id: string): id is AgeId {
+export function isViewAgeSeries(id: string): id is AgeId {
   return id.startsWith('age:');
 }

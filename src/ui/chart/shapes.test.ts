@@ -7,12 +7,21 @@ import { plotShapes, yOf } from './plot.ts';
 import { linearScale } from './scales.ts';
 import { panel, text } from './shapes.ts';
 import type { Shape } from './shapes.ts';
-import { AXIS, COLOURS, LOWER, placesOf, recordingBrush, S, textsOf, UPPER } from './testing.ts';
+import {
+  AXIS,
+  COLOURS,
+  LOWER_PLOT_BOX,
+  textPositionsOf,
+  recordingBrush,
+  S,
+  textsOf,
+  UPPER_PLOT_BOX,
+} from './testing.ts';
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
 import { momentAt } from './time-scale.ts';
 
 /** The test plot: the value 0 is at y = 250, and 2 at y = 50. */
-const PLOT: Plot = { box: UPPER, scale: linearScale(2), layers: [] };
+const PLOT: Plot = { box: UPPER_PLOT_BOX, scale: linearScale(2), layers: [] };
 const cornersOf = (shapes: readonly Shape[]) =>
   shapes.flatMap((shape) => ('points' in shape ? shape.points.map(({ x, y }) => `${x},${y}`).join(' ') : []));
 
@@ -27,10 +36,10 @@ describe('a plot', () => {
   test('has a line and a label for each tick, and on a panel keeps both off its top edge', () => {
     const ruled = { ...PLOT, grid: { tickPx: 100, label: String } };
     const open = plotShapes(ruled, AXIS, COLOURS);
-    expect(placesOf(open)).toEqual({ 0: [93, 250], 1: [93, 150], 2: [93, 50] });
+    expect(textPositionsOf(open)).toEqual({ 0: [93, 250], 1: [93, 150], 2: [93, 50] });
     expect(cornersOf(open)).toEqual(['100,250 500,250', '100,150 500,150', '100,50 500,50']);
     const framed = plotShapes({ ...ruled, hasPanel: true }, AXIS, COLOURS);
-    expect(placesOf(framed)[2]).toEqual([93, 55]);
+    expect(textPositionsOf(framed)[2]).toEqual([93, 55]);
     expect(framed.flatMap((shape) => (shape.is === 'panel' ? cornersOf(shape.shapes) : []))).toHaveLength(2);
   });
 
@@ -45,7 +54,7 @@ describe('a plot', () => {
     expect(cornersOf(drawn({ is: 'mark', at: 2 * S, colour: '' }))).toEqual(['200,50 200,250']);
     expect(cornersOf(drawn({ is: 'level', value: 1, colour: '' }))).toEqual(['100,150 500,150']);
     const label = { sample: { at: 2 * S, value: 1 }, offset: { x: 3, y: 4 }, words: 'a', colour: '' };
-    expect(placesOf(drawn({ is: 'label', ...label }))).toEqual({ a: [203, 154] });
+    expect(textPositionsOf(drawn({ is: 'label', ...label }))).toEqual({ a: [203, 154] });
   });
 
   test('fills an area between two curves', () => {
@@ -68,7 +77,7 @@ describe('the time axis', () => {
   test('begins with the name of another clock, and drops the labels near it and near the edge', () => {
     const wordsWith = (letters: number) => {
       const clock = { name: 'x'.repeat(letters), speedup: 10 };
-      return Object.keys(placesOf(labelShapes({ ...AXIS, clock }, COLOURS))).slice(1);
+      return Object.keys(textPositionsOf(labelShapes({ ...AXIS, clock }, COLOURS))).slice(1);
     };
     expect([wordsWith(11), wordsWith(12)]).toEqual([
       ['20 s', '30 s', '40 s'],
@@ -82,7 +91,7 @@ describe('the time axis', () => {
       box: { x: 100, y: 263.2, w: 400, h: expect.closeTo(13.6) },
       shapes: [{ box: { x: 100, w: 200 } }],
     });
-    expect(placesOf(labels)).toEqual({ '3 s': [300, 270] });
+    expect(textPositionsOf(labels)).toEqual({ '3 s': [300, 270] });
     expect(knobShape(AXIS, 220, '', COLOURS)).toMatchObject({
       points: [{ x: 220, y: 270 }],
       radius: expect.closeTo(0.42 * 13.6),
@@ -95,7 +104,7 @@ describe('the time axis', () => {
 });
 
 test('the cursor runs from the top of the first plot to the bottom of the last', () => {
-  const plots = [PLOT, { ...PLOT, box: LOWER }];
+  const plots = [PLOT, { ...PLOT, box: LOWER_PLOT_BOX }];
   const shapes = shapesOf({ plots, axis: AXIS, cursor: { at: 2.5 * S, colour: '' } }, COLOURS);
   expect(cornersOf(shapes).at(-1)).toBe('250,50 250,500');
   expect(shapesOf({ plots, axis: AXIS }, COLOURS)).toEqual(shapes.slice(0, -1));
@@ -109,7 +118,10 @@ test('a panel’s corners are at most half as large as its shorter side', () => 
 test('on a canvas, a panel clips its shapes, and an opacity holds only for its own shape', () => {
   const { ctx, calls } = recordingBrush();
   const word = text('a', 0, 0, { colour: '' });
-  paintShapes({ ctx, colours: COLOURS, unit: 1 }, [panel(UPPER, 8, '', [{ ...word, opacity: 0.5 }]), word]);
+  paintShapes({ ctx, colours: COLOURS, unit: 1 }, [
+    panel(UPPER_PLOT_BOX, 8, '', [{ ...word, opacity: 0.5 }]),
+    word,
+  ]);
   const steps = calls.filter(({ name }) => ['clip', 'fillText', 'restore'].includes(name));
   expect(steps.map(({ name, alpha }) => `${name} ${alpha}`)).toEqual([
     'clip 1',

@@ -1,10 +1,10 @@
 import type { Point, Rect } from '../base/geometry.ts';
-import type { Lettering, Stroke } from '../base/pen.ts';
+import type { TextStyle, Stroke } from '../base/pen.ts';
 
 /** A drawing primitive in pixels. A chart is laid out as these, so they are all that a canvas or SVG renderer must draw. */
 export type Shape = Polyline | Polygon | Circles | Text | Panel;
 
-export interface Common {
+export interface ShapeStyle {
   readonly colour: string;
   readonly opacity?: number;
   /** The shape's `data-*` attributes. Like the tooltip in `title`, they are used only in SVG. */
@@ -12,17 +12,17 @@ export interface Common {
   readonly title?: string;
 }
 
-interface Polyline extends Common, Stroke {
+interface Polyline extends ShapeStyle, Stroke {
   readonly is: 'polyline';
   readonly points: readonly Point[];
 }
 
-interface Polygon extends Common {
+interface Polygon extends ShapeStyle {
   readonly is: 'polygon';
   readonly points: readonly Point[];
 }
 
-interface Circles extends Common {
+interface Circles extends ShapeStyle {
   readonly is: 'circles';
   readonly points: readonly Point[];
   readonly radius: number;
@@ -30,28 +30,28 @@ interface Circles extends Common {
 }
 
 /** One line of text, with `y` at its vertical middle. */
-export interface Text extends Common, Lettering, Point {
+export interface Text extends ShapeStyle, TextStyle, Point {
   readonly is: 'text';
   readonly words: string;
 }
 
 /** A filled box that clips its shapes. */
-export interface Panel extends Common {
+export interface Panel extends ShapeStyle {
   readonly is: 'panel';
   readonly box: Rect;
   readonly radius: number;
   readonly shapes: readonly Shape[];
 }
 
-export function text(words: string, x: number, y: number, lettering: Lettering): Shape {
+export function text(words: string, x: number, y: number, lettering: TextStyle): Shape {
   return { ...lettering, is: 'text', words, x, y };
 }
 
-export function horizontal(from: number, to: number, y: number, style: Common & Stroke): Shape {
+export function horizontal(from: number, to: number, y: number, style: ShapeStyle & Stroke): Shape {
   return { ...style, is: 'polyline', points: [from, to].map((x) => ({ x, y })) };
 }
 
-export function vertical(x: number, from: number, to: number, style: Common & Stroke): Shape {
+export function vertical(x: number, from: number, to: number, style: ShapeStyle & Stroke): Shape {
   return { ...style, is: 'polyline', points: [from, to].map((y) => ({ x, y })) };
 }
 

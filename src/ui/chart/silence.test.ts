@@ -9,7 +9,7 @@ import { lagsUntil } from './lag.ts';
 import { latencyLayers } from './latency.ts';
 import { plotShapes } from './plot.ts';
 import { linearScale } from './scales.ts';
-import { gapLayers, silencesOf, waitingSince } from './silence.ts';
+import { gapLayers, mergeGaps, waitingSince } from './silence.ts';
 
 const S = 1_000_000;
 const COLOURS = { accent: 'accent', warn: 'warn' } as Palette;
@@ -27,7 +27,7 @@ test('gaps that overlap are one shade, and an open one reaches the playhead', ()
     gap(3_500, 4_200),
     gap(5_000, 5_100),
   ];
-  expect(silencesOf(gaps, 6 * S)).toEqual([
+  expect(mergeGaps(gaps, 6 * S)).toEqual([
     { from: S, to: 2.5 * S, state: 'over' },
     { from: 3.5 * S, to: 6 * S, state: 'open' },
   ]);

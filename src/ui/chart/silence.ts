@@ -8,15 +8,15 @@ import { isLockWait } from '../../model/outcome.ts';
 export const GAP_OPACITY = 0.16;
 
 /** A period in which some keys had no service. */
-export interface Silence {
+export interface MergedGap {
   readonly from: SimTime;
   readonly to: SimTime;
   readonly state: 'open' | 'over';
 }
 
 /** Merges gaps in service that overlap in time, so that the shade does not darken with the number of Regions. An open gap lasts until `now`. */
-export function silencesOf(gaps: readonly Gap[], now: SimTime): Silence[] {
-  const joined: Silence[] = [];
+export function mergeGaps(gaps: readonly Gap[], now: SimTime): MergedGap[] {
+  const joined: MergedGap[] = [];
   for (const { fromMs, untilMs } of gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const from = fromMs * US_PER_MS;
     const own =
@@ -31,7 +31,7 @@ export function silencesOf(gaps: readonly Gap[], now: SimTime): Silence[] {
 }
 
 export function gapLayers({ service }: Outcome, now: SimTime, colour: string): PlotLayer[] {
-  return silencesOf(service.gaps, now).map(({ from, to, state }) => ({
+  return mergeGaps(service.gaps, now).map(({ from, to, state }) => ({
     is: 'band',
     ...{ from, to, colour, opacity: GAP_OPACITY },
     title: service.gaps.every(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { figureNotes, markLayers, rangeLayers } from './stage-notes.ts';
+import { playheadValueShapes, markLayers, rangeLayers } from './stage-notes.ts';
 import { AXIS, contextWith, layersOf, S } from './testing.ts';
-import type { Sketch } from './testing.ts';
+import type { DeepPartial } from './testing.ts';
 import type { UiState } from '../state/store.ts';
 
-const marksOf = (state: Sketch<UiState>) =>
+const marksOf = (state: DeepPartial<UiState>) =>
   layersOf({ layers: markLayers(contextWith({ state }), AXIS) }, 'mark').map(({ at, colour }) => [
     at / S,
     colour,
@@ -41,7 +41,7 @@ test('a range is a band between two marks, and one that is being dragged replace
 
 test('a figure stands right of the playhead above its meaning, and left of it near the edge', () => {
   const notesAt = (now: number, colour: string, isCompact = false) =>
-    figureNotes(contextWith({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
+    playheadValueShapes(contextWith({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
   // The number is 23 px wide, and may extend 4 px beyond the axis.
   expect(notesAt(4.72 * S, 'ink')).toMatchObject([
     { words: '12', x: 480, y: 100, align: 'left', colour: 'ink' },

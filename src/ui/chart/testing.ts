@@ -7,7 +7,7 @@ import type { Brush } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { INITIAL } from '../state/store.ts';
+import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from './chart.ts';
 import type { Ease } from './easing.ts';
@@ -18,37 +18,37 @@ export const S = 1_000_000;
 
 /** The test time axis: a second is 100 px wide, and 2.5 s is at x = 250. */
 export const AXIS: TimeAxis = { box: rect(100, 260, 400, 20), window: { from: S, to: 5 * S } };
-export const UPPER = rect(100, 50, 400, 200);
-export const LOWER = rect(100, 300, 400, 200);
+export const UPPER_PLOT_BOX = rect(100, 50, 400, 200);
+export const LOWER_PLOT_BOX = rect(100, 300, 400, 200);
 
 /** A test palette in which each colour's value is its own name. */
 export const COLOURS = new Proxy({} as Palette, { get: (_, name) => name });
 export const NO_EASING: Ease = (_, target) => target;
 
 /** A deep partial of `T`, so that a test gives only the fields that matter. */
-export type Sketch<T> = T extends string | number | Float64Array | ReadonlySet<unknown>
+export type DeepPartial<T> = T extends string | number | Float64Array | ReadonlySet<unknown>
   ? T
   : T extends object
-    ? { readonly [K in keyof T]?: Sketch<T[K]> }
+    ? { readonly [K in keyof T]?: DeepPartial<T[K]> }
     : T;
 
-export function sketch<T>(parts: NoInfer<Sketch<T>>): T {
+export function fromPartial<T>(parts: NoInfer<DeepPartial<T>>): T {
   return parts as T;
 }
 
 /**
- * Returns the paint context of a paused desktop page at 4 s, with the latency plot in `UPPER` and the lag plot in `LOWER`. Letters are 0.55
+ * Returns the paint context of a paused desktop page at 4 s, with the latency plot in `UPPER_PLOT_BOX` and the lag plot in `LOWER_PLOT_BOX`. Letters are 0.55
  * em wide.
  */
-export function contextWith({ state, layout, frame, narrative, ...rest }: Sketch<PaintContext> = {}) {
-  return sketch<PaintContext>({
+export function contextWith({ state, layout, frame, narrative, ...rest }: DeepPartial<PaintContext> = {}) {
+  return fromPartial<PaintContext>({
     ...{ colours: COLOURS, unit: 1, now: 4 * S, changefeed: 'cf-1', isMarked: true, parts: [] },
-    state: { ...(INITIAL as object), ...state },
+    state: { ...(INITIAL_UI_STATE as object), ...state },
     frame: { ...testFrame(), ...frame },
     narrative: { compares: true, followed: null, ...narrative },
     layout: {
       ...{ unit: 1, isCompact: false, isStacked: false, showsReads: false, hasChart: true },
-      ...{ chart: 'latency', panels: [], latency: UPPER, timeline: AXIS.box, lag: LOWER },
+      ...{ chart: 'latency', panels: [], latency: UPPER_PLOT_BOX, timeline: AXIS.box, lag: LOWER_PLOT_BOX },
       ...layout,
     },
     ...rest,
@@ -56,8 +56,8 @@ export function contextWith({ state, layout, frame, narrative, ...rest }: Sketch
 }
 
 /** Returns a test journal at 4 s, with a median write latency of 3 ms. */
-export function journalWith(parts: Sketch<JournalWindow> = {}): JournalWindow {
-  return sketch({
+export function journalWith(parts: DeepPartial<JournalWindow> = {}): JournalWindow {
+  return fromPartial({
     ...{ to: 4 * S, waitsUs: 50 * MS, keptFrom: 0, figures: { writeP50Ms: 3, failedWrites: 0 } },
     ...{ writes: [], slowest: [], lags: [], costs: [] },
     ...parts,
@@ -74,9 +74,9 @@ export function writeAt(atMs: number, tookMs: number | null, key = 'a'): WriteRo
 }
 
 /** The outcome at 4 s, when a write has been kept waiting for `ms`. */
-export function waitingFor(ms: number) {
+export function outcomeWithWait(ms: number) {
   const gaps = [{ fromMs: 4_000 - ms, untilMs: null, cause: 'silence', regions: [] }] as const;
-  return outcomeWith({ atMs: 4_000 }, sketch({ oldestWaitingMs: ms, gaps }));
+  return outcomeWith({ atMs: 4_000 }, fromPartial({ oldestWaitingMs: ms, gaps }));
 }
 
 /** Returns a test series with one-second buckets, starting at 0. */
@@ -84,7 +84,7 @@ export function seriesOf(columns: Record<string, readonly number[]>): SeriesWind
   const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
   const length = Math.max(...entries.map(([, values]) => values.length));
   const t = Float64Array.from({ length }, (_, i) => i * S);
-  return sketch({ bucketUs: S, t, values: Object.fromEntries(entries) });
+  return fromPartial({ bucketUs: S, t, values: Object.fromEntries(entries) });
 }
 
 /** Builds lag points from pairs of a time and a duration, both in milliseconds. */
@@ -93,7 +93,7 @@ export function pointsOf(...pairs: readonly (readonly [number, number])[]) {
 }
 
 /** `2000:3 2500:4`: each sample's moment and value, in milliseconds. */
-export function inMs(samples: readonly Sample[] = []): string {
+export function formatSamplesInMs(samples: readonly Sample[] = []): string {
   return samples.map(({ at, value }) => `${tenth(at / MS)}:${tenth(value / MS)}`).join(' ');
 }
 
@@ -102,7 +102,7 @@ export function layersOf<Kind extends PlotLayer['is']>({ layers }: Pick<Plot, 'l
 }
 
 /** Returns the position of each text shape, keyed by its text. */
-export function placesOf(shapes: readonly Shape[] = []): Record<string, [number, number]> {
+export function textPositionsOf(shapes: readonly Shape[] = []): Record<string, [number, number]> {
   return Object.fromEntries(textsOf(shapes).map(({ words, x, y }) => [words, [tenth(x), tenth(y)]]));
 }
 
@@ -111,7 +111,10 @@ export function textsOf(shapes: readonly Shape[] = []): Text[] {
 }
 
 /** Returns the first line of the tooltip for a layer's first sample. */
-export function readingOf({ samples, describe }: PlotLayer & { is: 'line' | 'curve' }): string | undefined {
+export function firstTooltipLine({
+  samples,
+  describe,
+}: PlotLayer & { is: 'line' | 'curve' }): string | undefined {
   return describe?.(must(samples[0], 'a sample')).split('\n')[0];
 }
 

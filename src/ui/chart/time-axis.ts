@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Palette } from '../theme/palette.ts';
-import { longSpan } from '../strings/format.ts';
+import { formatLongDuration } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
 import { panel, text, vertical } from './shapes.ts';
 import type { Shape } from './shapes.ts';
@@ -26,7 +26,7 @@ export function ticksOn(axis: TimeAxis): Tick[] {
   const speedup = clock?.speedup ?? 1;
   return timeTicks({ from: window.from * speedup, to: window.to * speedup }, box.w / tickPx).map((us) => ({
     x: xOf(axis, us / speedup),
-    words: clock !== undefined && us >= 60 * US_PER_S ? longSpan(us) : `${us / US_PER_S} s`,
+    words: clock !== undefined && us >= 60 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`,
   }));
 }
 

@@ -6,12 +6,12 @@ import type { TimeAxis } from './chart.ts';
 type Span = Pick<TimeAxis, 'box' | 'window'>;
 
 /** Returns a time's relative position in a window: 0 at the start, 1 at the end. */
-export function shareOf({ from, to }: TimeWindow, at: SimTime): number {
+export function fractionOfWindow({ from, to }: TimeWindow, at: SimTime): number {
   return (at - from) / Math.max(1, to - from);
 }
 
 export function xOf({ box, window }: Span, at: SimTime): number {
-  return box.x + shareOf(window, at) * box.w;
+  return box.x + fractionOfWindow(window, at) * box.w;
 }
 
 /** Returns the time at `x`, clamped to the window. */
@@ -23,7 +23,7 @@ export function momentAt({ box, window: { from, to } }: Span, x: number): SimTim
  * Returns a time's position, from 0 to 1, on an axis that gives each of `moments` a column of equal width, starting at that moment. This
  * separates moments a microsecond apart, which an axis to scale would draw on top of each other.
  */
-export function columnShareOf(moments: readonly SimTime[], at: SimTime): number {
+export function fractionByColumns(moments: readonly SimTime[], at: SimTime): number {
   const column = Math.max(
     0,
     moments.findLastIndex((moment) => moment <= at),

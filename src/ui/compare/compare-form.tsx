@@ -1,11 +1,11 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { holds, RULES } from '../../scenario/rules/index.ts';
-import type { Changes } from '../../scenario/document/variant.ts';
+import { ruleHolds, RULES } from '../../scenario/rules/index.ts';
+import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
 import { zoneSaving } from '../../scenario/document/zone-saving.ts';
-import { say, tell, tellRule } from '../strings/index.ts';
+import { say, tell, translateRule } from '../strings/index.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
@@ -19,14 +19,14 @@ export function CompareForm({
   onChange,
 }: {
   scenario: ScenarioDoc;
-  changes: Changes;
-  onChange: (changes: Changes) => void;
+  changes: VariantChanges;
+  onChange: (changes: VariantChanges) => void;
 }) {
   const [kind, setKind] = useState<Kind>('seed');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const opposites = oppositesOf(scenario);
-  const rules = RULES.filter(({ id }) => holds(scenario.rules, id) === (kind === 'off'));
+  const rules = RULES.filter(({ id }) => ruleHolds(scenario.rules, id) === (kind === 'off'));
   const byRule = kind === 'off' || kind === 'on';
   const [rule, setRule] = useState('');
   const chosen = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
@@ -69,7 +69,7 @@ export function CompareForm({
         >
           {rules.map(({ id, words }) => (
             <option key={id} value={id}>
-              {`${id} · ${tellRule({ id, words })}`}
+              {`${id} · ${translateRule({ id, words })}`}
             </option>
           ))}
         </select>
@@ -122,7 +122,13 @@ function oppositesOf({ config, cluster }: ScenarioDoc) {
   };
 }
 
-function ChangeList({ changes, onChange }: { changes: Changes; onChange: (changes: Changes) => void }) {
+function ChangeList({
+  changes,
+  onChange,
+}: {
+  changes: VariantChanges;
+  onChange: (changes: VariantChanges) => void;
+}) {
   return (
     <ul className="flex flex-wrap gap-[6px] empty:hidden">
       {FIELDS.flatMap((field) =>

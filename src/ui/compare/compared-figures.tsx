@@ -4,13 +4,13 @@ import type { SimTime } from '../../model/time.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import { rangeName } from '../narration/range-table.ts';
 import { SIDES } from '../state/comparison.ts';
-import type { Sides } from '../state/comparison.ts';
+import type { RunComparison } from '../state/comparison.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { FiguresTable } from '../widgets/figures-table.tsx';
 
 /** A table of both runs' metrics over the chart's selected range or, without a selection, from 0 to `end`. */
-export function ComparedFigures({ sides, end }: { sides: Sides; end: SimTime }) {
+export function ComparedFigures({ sides, end }: { sides: RunComparison; end: SimTime }) {
   const selected = useUi((state) => state.range);
   const isSelected = selected !== null && selected.from < end;
   const [from, to] = isSelected ? [selected.from, Math.min(selected.to, end)] : [0, end];

@@ -1,9 +1,9 @@
 import { samePlain } from '../../base/same.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { type Changes, NO_CHANGES } from '../../scenario/document/variant.ts';
+import { type VariantChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { BREAKABLE_RULES, holds, type RuleSpec, withRule } from '../../scenario/rules/index.ts';
+import { BREAKABLE_RULES, ruleHolds, type RuleSpec, withRule } from '../../scenario/rules/index.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -15,18 +15,18 @@ const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
 /** The longest that the slow-disk example runs. Slower disks show at once, and the user has to wait for six runs. */
 const LONGEST_US = 6 * US_PER_S;
 
-export interface Example {
+export interface ExampleVariant {
   readonly question: string;
-  readonly changes: Changes;
+  readonly changes: VariantChanges;
   readonly until: SimTime;
 }
 
 /** Returns a suggested variant to compare with this run: the rule of its story toggled, or else slower disks. */
-export function exampleFor(scenario: ScenarioDoc): Example {
+export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
   const rule = BREAKABLE_RULES.find((each) => decides(each, scenario));
   if (rule !== undefined) {
-    const way = holds(scenario.rules, rule.id) ? 'off' : 'on';
+    const way = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';
     const changes = { ...NO_CHANGES, [way]: [rule.id] };
     return { question: words[way](rule.id), changes, until: scenario.untilUs };
   }

@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { tellOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/tell-outcome.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
-import { openEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { Changes } from '../../scenario/document/variant.ts';
+import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
 import { endsTooSoon } from '../../scenario/document/parting.ts';
-import { tellDifference } from '../narration/tell-difference.ts';
+import { describeDifference } from '../narration/tell-difference.ts';
 import { SIDES } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
-import type { Side, Sides } from '../state/comparison.ts';
+import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { startComparison } from '../state/variant.ts';
@@ -18,7 +18,7 @@ import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { CompareForm } from './compare-form.tsx';
 import { ComparedFigures } from './compared-figures.tsx';
-import { exampleFor } from './example.ts';
+import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
 /** By default, a comparison runs at least this far, since a run that has hardly begun says little. */
@@ -48,24 +48,25 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const { store } = page;
   const [start] = useState(() => parseChanges(store.getState().compared));
-  const [changes, setChanges] = useState<Changes>(start.ok ? start.value : NO_CHANGES);
+  const [changes, setChanges] = useState<VariantChanges>(start.ok ? start.value : NO_CHANGES);
   const progress = useUi((state) => state.variant);
   const [until, setUntil] = useState(
     () =>
-      progress?.until ?? seconds(Math.min(openEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
+      progress?.until ??
+      seconds(Math.min(interactiveEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
   );
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();
-  const run = (wanted: Changes, to: string) => startComparison(page, scenario, wanted, to);
+  const run = (wanted: VariantChanges, to: string) => startComparison(page, scenario, wanted, to);
   const isEmpty = formatChanges(changes) === '';
 
-  const change = (next: Changes) => {
+  const change = (next: VariantChanges) => {
     stop();
     setLinkError(null);
     setChanges(next);
     store.setState({ compared: formatChanges(next) });
   };
-  const example = useMemo(() => exampleFor(scenario), [scenario]);
+  const example = useMemo(() => exampleVariantFor(scenario), [scenario]);
   const runButton = useRef<HTMLButtonElement>(null);
   const runExample = () => {
     const to = seconds(example.until);
@@ -157,12 +158,12 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
 }
 
 /** The summary of a comparison: the differences beyond random variation, and each run's outcome. */
-function Findings({ sides }: { sides: Sides }) {
+function Findings({ sides }: { sides: RunComparison }) {
   const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
       <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
-        {tellDifference(sides.effects, 'variant', isTooSoon)}
+        {describeDifference(sides.effects, 'variant', isTooSoon)}
       </p>
       <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
         {SIDES.map((side) => (
@@ -178,7 +179,7 @@ function Findings({ sides }: { sides: Sides }) {
   );
 }
 
-function SideOutcome({ side: { scenario, report } }: { side: Side }) {
+function SideOutcome({ side: { scenario, report } }: { side: ComparedRunResult }) {
   const { checks, outcome } = report;
   const { violated } = outcome.safety;
   const first = checks.flatMap((check) => check.first ?? []).toSorted((a, b) => a.atMs - b.atMs)[0];
@@ -190,7 +191,7 @@ function SideOutcome({ side: { scenario, report } }: { side: Side }) {
       )}
       <span className="min-w-[240px] flex-1 text-xs text-ink-2">
         {first === undefined
-          ? tellOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
+          ? describeOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
           : say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}
       </span>
     </>

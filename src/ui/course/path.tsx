@@ -1,6 +1,6 @@
 import { Check, ChevronRight } from 'lucide-react';
 import { DESIGNS } from '../../scenario/library/designs.ts';
-import type { PathPlace } from '../../scenario/library/paths.ts';
+import type { PathStepRef } from '../../scenario/library/paths.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -22,7 +22,7 @@ const LONGER_TITLE_PX = 130;
 const HEADER_PX = 690;
 
 /** The screen for one step of the course: its lesson, below a navigation bar of the path's steps. */
-export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
+export function CourseStepScreen({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
   const { design, step, brokenRule } = screen;
   const page = usePage();
   const isEmbedded = useUi(({ embed }) => embed !== null);
@@ -85,7 +85,7 @@ export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) 
   );
 }
 
-function Steps({ design, step, names }: PathPlace & { names: readonly string[] }) {
+function Steps({ design, step, names }: PathStepRef & { names: readonly string[] }) {
   const page = usePage();
   return (
     <nav aria-label={say.paths.title} className="course-parts">
@@ -112,11 +112,11 @@ function Steps({ design, step, names }: PathPlace & { names: readonly string[] }
  * Returns the label and action of the Next button: the next step, the next path, or finally the course's list. An embedded page has no
  * list, and restarts at Basics.
  */
-function wayOn(page: Page, { design, step }: PathPlace, isEmbedded: boolean) {
+function wayOn(page: Page, { design, step }: PathStepRef, isEmbedded: boolean) {
   const name = Object.values(say.paths.steps[design])[step];
   if (name !== undefined)
     return { label: say.paths.nextStep(name), open: () => page.openStep({ design, step: step + 1 }) };
-  const place: PathPlace | null = stepAfter(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
+  const place: PathStepRef | null = stepAfter(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
   return place === null
     ? { label: say.course.finish, open: () => page.openFragment('#/course') }
     : { label: say.course.next(pathName(place.design)), open: () => page.openStep(place) };

@@ -1,7 +1,7 @@
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
-import { unitStyle, useDockPx, useVenue } from '../widgets/use-venue.ts';
+import { unitStyle, useDockPx, useDisplayMode } from '../widgets/use-venue.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';
@@ -15,7 +15,7 @@ export function Dock() {
   const shown = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);
   const height = useDockPx();
-  const venue = useVenue(height);
+  const venue = useDisplayMode(height);
   const { isPhone } = venue;
   const isSplit = hasSelection && !isPhone && shown !== null && shown !== 'inspector';
   return (

@@ -3,28 +3,32 @@ import { memo, Suspense } from 'react';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import { hasWaterfall } from '../base/refs.ts';
 
-const InspectorPanel = late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel);
-const WaterfallPanel = late(async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel);
+const InspectorPanel = lazyWithPrefetch(
+  async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel,
+);
+const WaterfallPanel = lazyWithPrefetch(
+  async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel,
+);
 
 function Inspector() {
   return useUi(({ selection }) => hasWaterfall(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
 }
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
-  checks: late(async () => (await import('../panels/checks-panel.tsx')).ChecksPanel),
-  log: late(async () => (await import('../panels/log-panel.tsx')).LogPanel),
-  messages: late(async () => (await import('../messages/messages-tool.tsx')).MessagesTool),
+  checks: lazyWithPrefetch(async () => (await import('../panels/checks-panel.tsx')).ChecksPanel),
+  log: lazyWithPrefetch(async () => (await import('../panels/log-panel.tsx')).LogPanel),
+  messages: lazyWithPrefetch(async () => (await import('../messages/messages-tool.tsx')).MessagesTool),
   inspector: Inspector,
-  rules: late(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
-  variant: late(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
-  script: late(async () => (await import('../script/script-tool.tsx')).ScriptTool),
-  servers: late(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
-  heat: late(async () => (await import('../heat/heat-tool.tsx')).HeatTool),
-  recovery: late(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
-  console: late(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
+  rules: lazyWithPrefetch(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
+  variant: lazyWithPrefetch(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
+  script: lazyWithPrefetch(async () => (await import('../script/script-tool.tsx')).ScriptTool),
+  servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
+  heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatTool),
+  recovery: lazyWithPrefetch(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
+  console: lazyWithPrefetch(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };
 
 /**

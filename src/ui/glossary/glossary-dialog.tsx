@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { AREAS, TERMS } from '../strings/terms.ts';
+import { GLOSSARY_AREAS, TERMS } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { ModalDialog } from '../widgets/dialog.tsx';
 import { REFERENCES } from './references.ts';
 
 const ALL: readonly Term[] = TERMS;
@@ -18,7 +18,7 @@ export function GlossaryDialog() {
     [...names, ...zh, say.meanings[id]].some((said) => said.toLowerCase().includes(wanted)),
   );
   return (
-    <Sheet
+    <ModalDialog
       title={say.glossary.title}
       intro={say.glossary.intro}
       wide
@@ -36,7 +36,7 @@ export function GlossaryDialog() {
         <output className="num text-2xs text-ink-3">{say.glossary.found(found.length)}</output>
       </div>
       {found.length === 0 && <p className="chart-voice py-4 text-[15px] text-ink-3">{say.glossary.none}</p>}
-      {AREAS.map((area) => {
+      {GLOSSARY_AREAS.map((area) => {
         const own = found.filter((term) => term.area === area);
         if (own.length === 0) return null;
         return (
@@ -64,6 +64,6 @@ export function GlossaryDialog() {
           </section>
         );
       })}
-    </Sheet>
+    </ModalDialog>
   );
 }

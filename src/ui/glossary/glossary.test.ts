@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { RULES } from '../../scenario/rules/index.ts';
 import { libraryList } from '../../scenario/library/index.ts';
-import { LANGUAGES, say, speak } from '../strings/index.ts';
+import { LANGUAGES, say, loadLanguage } from '../strings/index.ts';
 import { REFERENCES } from './references.ts';
 import { findTerm, splitTerms } from './split.ts';
 import { TERMS } from '../strings/terms.ts';
@@ -9,7 +9,7 @@ import type { Term } from '../strings/terms.ts';
 
 const ALL: readonly Term[] = TERMS;
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 describe('the glossary', () => {
   it('names each thing once', () => {
@@ -22,7 +22,7 @@ describe('the glossary', () => {
   it.each(LANGUAGES.map(({ id }) => id))(
     'explains every term in %s, with a source and its neighbours',
     async (language) => {
-      await speak(language);
+      await loadLanguage(language);
       const { meanings } = say;
       expect(Object.keys(meanings).toSorted()).toEqual(ALL.map(({ id }) => id).toSorted());
       for (const { id } of ALL) {

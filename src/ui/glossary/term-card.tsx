@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { nameOf } from '../strings/terms.ts';
+import { termName } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from '../widgets/card-button.tsx';
+import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { REFERENCES } from './references.ts';
 
 /** A popup card with a glossary term's meaning, source and related terms. */
-export function TermCard({ first, ...place }: CardPlace & { first: TermId }) {
+export function TermCard({ first, ...place }: CardAnchorProps & { first: TermId }) {
   return (
     <FloatingCard {...place} label={first} className="w-[340px] max-w-[calc(100vw-16px)] p-[14px]">
       <Meaning first={first} close={place.onClose} />
@@ -23,7 +23,7 @@ function Meaning({ first, close }: { first: TermId; close: () => void }) {
   const { source, see } = REFERENCES[id];
   return (
     <div aria-live="polite">
-      <p className="chart-voice text-[17px] leading-[22px] font-medium">{nameOf(id)}</p>
+      <p className="chart-voice text-[17px] leading-[22px] font-medium">{termName(id)}</p>
       <p className="mt-1 text-xs text-ink-2">{say.meanings[id]}</p>
       <p className="mt-2 text-2xs text-ink-3">{source}</p>
       <div className="mt-2 flex flex-wrap items-center gap-[5px]">
@@ -34,7 +34,7 @@ function Meaning({ first, close }: { first: TermId; close: () => void }) {
             className="btn min-h-[24px] px-2 text-2xs"
             onClick={() => setId(other)}
           >
-            {nameOf(other)}
+            {termName(other)}
           </button>
         ))}
         <button

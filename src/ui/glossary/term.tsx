@@ -1,12 +1,12 @@
 import { memo, useState } from 'react';
 import type { ReactNode } from 'react';
-import { Unbroken } from '../widgets/unbroken.tsx';
-import type { Piece } from './split.ts';
+import { NoBreakText } from '../widgets/unbroken.tsx';
+import type { TermPiece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 
-const TermCard = late(async () => (await import('./term-card.tsx')).TermCard);
+const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).TermCard);
 
 /** A technical term in a sentence, as a button that opens its glossary card. */
 export const Term = memo(function Term({ id, children }: { id: TermId; children: ReactNode }) {
@@ -28,14 +28,14 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
 const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
 
 /** Renders a sentence that is already split into pieces, with each glossary term as a button. */
-export function Said({ pieces }: { pieces: readonly Piece[] }) {
+export function TermPieces({ pieces }: { pieces: readonly TermPiece[] }) {
   const clingingAt = (index: number) =>
     (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null
       ? (CLINGING.exec(pieces[index].text)?.[0] ?? '')
       : '';
   return pieces.map(({ term, text }, index) =>
     term === null ? (
-      <Unbroken key={`${index} ${text}`} words={text.slice(clingingAt(index).length)} />
+      <NoBreakText key={`${index} ${text}`} words={text.slice(clingingAt(index).length)} />
     ) : (
       <span key={term} className="whitespace-nowrap">
         <Term id={term}>{text}</Term>

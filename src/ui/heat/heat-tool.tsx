@@ -4,15 +4,15 @@ import { formatMoment } from '../../model/time.ts';
 import { age } from '../strings/format.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { Switch } from '../widgets/switch.tsx';
-import type { HeatPlace } from './layout-heat.ts';
-import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
+import type { HeatCellIndex } from './layout-heat.ts';
+import { cellAt, layoutHeat, moveCellFocus, cellIndexAt } from './layout-heat.ts';
 import { heatColour, heatGradient, paintHeat } from './paint-heat.ts';
 import { rangeName } from '../narration/range-table.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
-import { coloursFor, Layer, useSize } from '../widgets/layer.tsx';
+import { coloursFor, CanvasLayer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 
 const MODES: readonly HeatBy[] = ['writes', 'lag', 'leader'];
@@ -32,7 +32,7 @@ export function HeatTool() {
   const { store, controller } = usePage();
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
-  const [focus, setFocus] = useState<HeatPlace | null>(null);
+  const [focus, setFocus] = useState<HeatCellIndex | null>(null);
   const { heat, by, theme } = useUi((state) => ({
     heat: state.heat,
     by: state.heatBy,
@@ -57,12 +57,12 @@ export function HeatTool() {
     },
     [size, focus],
   );
-  const placeOf = (event: MouseEvent): HeatPlace | null => {
+  const placeOf = (event: MouseEvent): HeatCellIndex | null => {
     const box = pane.current?.getBoundingClientRect();
     if (heat === null || layout === null || box === undefined) return null;
-    return placeAt(heat, layout, { x: event.clientX - box.left, y: event.clientY - box.top });
+    return cellIndexAt(heat, layout, { x: event.clientX - box.left, y: event.clientY - box.top });
   };
-  const goTo = (place: HeatPlace) => {
+  const goTo = (place: HeatCellIndex) => {
     if (heat === null) return;
     const cell = cellAt(heat, place);
     controller.pause();
@@ -85,7 +85,7 @@ export function HeatTool() {
       if (step === undefined && event.key !== 'Enter') return;
       event.preventDefault();
       event.stopPropagation();
-      if (step !== undefined) setFocus(moved(heat, focus, ...step));
+      if (step !== undefined) setFocus(moveCellFocus(heat, focus, ...step));
       else if (focus !== null) goTo(focus);
     },
   });
@@ -103,7 +103,7 @@ export function HeatTool() {
         {heat !== null && layout !== null && <Legend by={by} top={layout.top} heat={heat} theme={theme} />}
       </header>
       <div ref={pane} className="relative min-h-0 flex-1 overflow-hidden">
-        <Layer size={size} paint={paint} depends={depends} className="absolute inset-0" />
+        <CanvasLayer size={size} paint={paint} depends={depends} className="absolute inset-0" />
         <button
           type="button"
           aria-label={`${say.heat.label}. ${say.heat.keys}`}
@@ -122,7 +122,7 @@ export function HeatTool() {
   );
 }
 
-function cellWords(heat: HeatWindow, place: HeatPlace): string {
+function cellWords(heat: HeatWindow, place: HeatCellIndex): string {
   const cell = cellAt(heat, place);
   if (cell.region === 0) return formatMoment(cell.from);
   return [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HeatWindow } from '../../model/heat.ts';
-import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
+import { cellAt, layoutHeat, moveCellFocus, cellIndexAt } from './layout-heat.ts';
 
 /**
  * A heat map with two time columns of four key bands. In the first, one Region covers all bands; in the second, Region 1 has three and
@@ -22,13 +22,13 @@ const layout = layoutHeat(HEAT, 'writes', 892, 444);
 
 describe('layoutHeat', () => {
   it('finds the cell under a point and none outside of what is known', () => {
-    expect(placeAt(HEAT, layout, { x: layout.x(6_000_000), y: layout.plot.y + 1 })).toEqual({
+    expect(cellIndexAt(HEAT, layout, { x: layout.x(6_000_000), y: layout.plot.y + 1 })).toEqual({
       column: 1,
       band: 0,
     });
-    expect(placeAt(HEAT, layout, { x: layout.plot.x - 3, y: layout.plot.y + 1 })).toBeNull();
+    expect(cellIndexAt(HEAT, layout, { x: layout.plot.x - 3, y: layout.plot.y + 1 })).toBeNull();
     expect(
-      placeAt(HEAT, layout, { x: layout.x(6_000_000), y: layout.plot.y + layout.plot.h + 1 }),
+      cellIndexAt(HEAT, layout, { x: layout.x(6_000_000), y: layout.plot.y + layout.plot.h + 1 }),
     ).toBeNull();
   });
 
@@ -50,9 +50,9 @@ describe('layoutHeat', () => {
   });
 
   it('moves from cell to cell and stays inside', () => {
-    expect(moved(HEAT, null, 1, 0)).toEqual({ column: 1, band: 2 });
-    expect(moved(HEAT, { column: 0, band: 3 }, -1, 1)).toEqual({ column: 0, band: 3 });
-    expect(moved({ ...HEAT, columns: 0 }, null, 1, 0)).toBeNull();
+    expect(moveCellFocus(HEAT, null, 1, 0)).toEqual({ column: 1, band: 2 });
+    expect(moveCellFocus(HEAT, { column: 0, band: 3 }, -1, 1)).toEqual({ column: 0, band: 3 });
+    expect(moveCellFocus({ ...HEAT, columns: 0 }, null, 1, 0)).toBeNull();
   });
 
   it('gives time and place in both directions', () => {

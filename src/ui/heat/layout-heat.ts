@@ -14,7 +14,7 @@ export interface HeatLayout {
   timeAt(x: number): SimTime;
 }
 
-export interface HeatPlace {
+export interface HeatCellIndex {
   readonly column: number;
   readonly band: number;
 }
@@ -53,7 +53,7 @@ function topOf(heat: HeatWindow, by: HeatBy): number {
 }
 
 /** Returns the heat map's cell under a point, or null outside the recorded cells. Keys increase downwards. */
-export function placeAt(heat: HeatWindow, layout: HeatLayout, point: Point): HeatPlace | null {
+export function cellIndexAt(heat: HeatWindow, layout: HeatLayout, point: Point): HeatCellIndex | null {
   const { plot, columnW, bandH } = layout;
   const column = Math.floor((point.x - plot.x) / columnW);
   const band = Math.floor((point.y - plot.y) / bandH);
@@ -65,12 +65,12 @@ export function placeAt(heat: HeatWindow, layout: HeatLayout, point: Point): Hea
  * Moves the focused cell by some columns and bands, staying inside the map. If no cell is focused, returns the middle cell of the newest
  * column.
  */
-export function moved(
+export function moveCellFocus(
   heat: HeatWindow,
-  from: HeatPlace | null,
+  from: HeatCellIndex | null,
   byColumns: number,
   byBands: number,
-): HeatPlace | null {
+): HeatCellIndex | null {
   if (heat.columns === 0 || heat.bands === 0) return null;
   if (from === null) return { column: heat.columns - 1, band: Math.floor(heat.bands / 2) };
   return {
@@ -92,7 +92,7 @@ export interface HeatCell {
   readonly regionWrites: number;
 }
 
-export function cellAt(heat: HeatWindow, { column, band }: HeatPlace): HeatCell {
+export function cellAt(heat: HeatWindow, { column, band }: HeatCellIndex): HeatCell {
   const base = column * heat.bands;
   const region = heat.regions[base + band] ?? 0;
   let first = band;

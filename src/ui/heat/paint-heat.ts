@@ -8,7 +8,7 @@ import { cssFont, fit, textWidth } from '../base/text-width.ts';
 import type { HeatBy } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';
-import type { HeatLayout, HeatPlace } from './layout-heat.ts';
+import type { HeatLayout, HeatCellIndex } from './layout-heat.ts';
 
 /** The position of the middle colour on the colour scale, as a fraction of the scale. */
 const MIDDLE_SHARE = 0.35;
@@ -19,7 +19,7 @@ export interface HeatOptions {
   readonly cursor: SimTime;
   readonly marks: readonly MarkRow[];
   readonly selectedRegion: number | null;
-  readonly focus: HeatPlace | null;
+  readonly focus: HeatCellIndex | null;
 }
 
 /**

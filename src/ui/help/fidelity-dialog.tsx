@@ -1,6 +1,6 @@
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { ModalDialog } from '../widgets/dialog.tsx';
 
 export function FidelityDialog() {
   const { store } = usePage();
@@ -11,7 +11,7 @@ export function FidelityDialog() {
     { title: say.fidelity.ignored, kind: 'ignored' },
   ] as const;
   return (
-    <Sheet title={say.fidelity.about} wide onClose={() => store.setState({ dialog: null })}>
+    <ModalDialog title={say.fidelity.about} wide onClose={() => store.setState({ dialog: null })}>
       <p className="max-w-[52em] text-sm">{say.fidelity.is}</p>
       <p className="mt-2 max-w-[52em] text-sm text-ink-2">{say.fidelity.isNot}</p>
       <p className="mt-5 mb-2 text-sm font-semibold">{say.fidelity.title}</p>
@@ -30,6 +30,6 @@ export function FidelityDialog() {
           </section>
         ))}
       </div>
-    </Sheet>
+    </ModalDialog>
   );
 }

@@ -5,16 +5,16 @@ import { usePage, useUi } from '../state/context.ts';
 import { switchLetterKeys } from '../state/letter-keys.ts';
 import { say } from '../strings/index.ts';
 import type { Strings } from '../strings/en/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
-import { Said } from '../glossary/term.tsx';
-import { KEYS } from './key-list.ts';
+import { ModalDialog } from '../widgets/dialog.tsx';
+import { TermPieces } from '../glossary/term.tsx';
+import { KEYBOARD_SHORTCUTS } from './key-list.ts';
 
 export function HelpDialog() {
   const { store } = usePage();
   const hasLetterKeys = useUi((state) => state.hasLetterKeys);
   const seen = new Set<TermId>();
   return (
-    <Sheet
+    <ModalDialog
       title={say.help.title}
       intro={say.guide.intro}
       wide
@@ -30,7 +30,7 @@ export function HelpDialog() {
                   {sign}
                 </svg>
                 <span>
-                  <Said pieces={splitTerms(say.guide.signs[words], seen)} />
+                  <TermPieces pieces={splitTerms(say.guide.signs[words], seen)} />
                 </span>
               </li>
             ))}
@@ -55,7 +55,7 @@ export function HelpDialog() {
             {say.help.letterKeys}
           </label>
           <dl className="grid grid-cols-[auto_1fr] content-start gap-x-4 gap-y-[6px]">
-            {KEYS.map(([keys, words]) => (
+            {KEYBOARD_SHORTCUTS.map(([keys, words]) => (
               <div key={words} className="contents text-xs">
                 <dt className="flex gap-1">
                   {keys.map((key) => (
@@ -70,7 +70,7 @@ export function HelpDialog() {
           </dl>
         </section>
       </div>
-    </Sheet>
+    </ModalDialog>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Strings } from '../strings/en/index.ts';
 
 /** The keyboard shortcuts that the help dialog and the reference list, each with the id of its description. */
-export const KEYS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [
+export const KEYBOARD_SHORTCUTS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [
   [['Space'], 'play'],
   [['.'], 'event'],
   [['M'], 'message'],

@@ -1,12 +1,12 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { GOAL_MET, isUnchanged } from '../../hunt/index.ts';
-import type { Counts, Dot, Find, HuntPlan, HuntState } from '../../hunt/index.ts';
+import { GOAL_MET, isUnchangedTrial } from '../../hunt/index.ts';
+import type { Counts, TrialSummary, FailingTrial, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
-import { isDrawn } from './session.ts';
-import type { Session } from './session.ts';
-import { stepRows } from './steps.ts';
-import { stepWords } from '../state/command-words.ts';
+import { usesRandomScenarios } from './session.ts';
+import type { HuntSessionState } from './session.ts';
+import { shrinkRows } from './steps.ts';
+import { commandLabel } from '../state/command-words.ts';
 import { say, tell } from '../strings/index.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
@@ -38,14 +38,14 @@ function Card({
 }
 
 /** The card that shows a dot for each trial of the hunt, and how much of the budget is spent. */
-export function DotsCard({
+export function TrialsCard({
   dots,
   shown: { plan, state },
   onOpen,
 }: {
-  dots: readonly Dot[];
-  shown: Session;
-  onOpen: (dot: Dot) => void;
+  dots: readonly TrialSummary[];
+  shown: HuntSessionState;
+  onOpen: (dot: TrialSummary) => void;
 }) {
   const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
   const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
@@ -93,7 +93,9 @@ export function DotsCard({
         </label>
       )}
       {unrelated === undefined ? (
-        <p>{state.find !== null && isUnchanged(plan, state.find.trial) ? words.unchanged : words.hint}</p>
+        <p>
+          {state.find !== null && isUnchangedTrial(plan, state.find.trial) ? words.unchanged : words.hint}
+        </p>
       ) : (
         <p className="text-warn">{words.unrelated(unrelated.trial + 1, unrelated.finding.check)}</p>
       )}
@@ -125,7 +127,7 @@ export function ShrinkCard({
       {commands.length === 0 && <p>{words.loadAlone}</p>}
       <section className="hunt-scrolls" data-scrolls="" tabIndex={0} aria-label={words.steps}>
         <ol className="hunt-steps">
-          {stepRows(find, shrunk).map((row) =>
+          {shrinkRows(find, shrunk).map((row) =>
             row.is === 'folded' ? (
               <li key={row.index} data-is="struck">
                 <span className="num">⋮</span>
@@ -136,13 +138,13 @@ export function ShrinkCard({
                 key={row.index}
                 data-is={row.is}
                 data-decisive={(row.is === 'kept' && row.command.at === futures?.inevitable?.at) || undefined}
-                title={stepWords(row.command, commands)}
+                title={commandLabel(row.command, commands)}
               >
                 <span className="num">{formatMoment(row.command.at)}</span>
                 {row.is === 'kept' ? (
-                  <b>{stepWords(row.command, commands)}</b>
+                  <b>{commandLabel(row.command, commands)}</b>
                 ) : (
-                  <del>{stepWords(row.command, commands)}</del>
+                  <del>{commandLabel(row.command, commands)}</del>
                 )}
               </li>
             ),
@@ -177,14 +179,18 @@ function Tried({ actions }: { actions: Counts }) {
 }
 
 /** Says whether a client or target could have noticed the violation. Renders nothing if the hunt only met a goal, such as a lag limit. */
-function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session['state']['shrunk']> }) {
+function Noticed({
+  shrunk: { finding, noticed },
+}: {
+  shrunk: NonNullable<HuntSessionState['state']['shrunk']>;
+}) {
   const words = say.hunt.damage;
   if (finding.says === null || noticed === undefined) return null;
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
 /** Says what caused the failure, if the hunt can tell: the rule that is off, or the system with all its rules on. */
-function Blame({ find, plan }: { find: Find; plan: HuntPlan }) {
+function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
   const words = say.hunt.damage;
   if (find.control === 'clean')
     return (
@@ -192,12 +198,12 @@ function Blame({ find, plan }: { find: Find; plan: HuntPlan }) {
         <Check aria-hidden="true" /> {words.control}
       </p>
     );
-  return isDrawn(plan) && plan.goal.on === 'violation' ? (
+  return usesRandomScenarios(plan) && plan.goal.on === 'violation' ? (
     <p className="text-warn">{words.noRuleOff}</p>
   ) : null;
 }
 
-export function DamageCard({ shown: { state, damage, plan } }: { shown: Session }) {
+export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSessionState }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
   const says = damage?.says ?? finding?.says ?? null;

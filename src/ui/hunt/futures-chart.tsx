@@ -1,24 +1,24 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { futureScenario, FUTURES_PER_MOMENT, momentsOf, mustRecover } from '../../hunt/index.ts';
-import type { Branching, Failing, Futures, HuntState, Later } from '../../hunt/index.ts';
+import { futureScenario, FUTURES_PER_MOMENT, branchMomentsOf, mustRecover } from '../../hunt/index.ts';
+import type { FuturesAtMoment, FailingRun, Futures, HuntState, LaterCommands } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { columnShareOf } from '../chart/time-scale.ts';
+import { fractionByColumns } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
-import { lanesOf } from './steps.ts';
-import { stepWords } from '../state/command-words.ts';
+import { commandLanesOf } from './steps.ts';
+import { commandLabel } from '../state/command-words.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 
-const LATERS: readonly Later[] = ['dropped', 'kept'];
+const LATERS: readonly LaterCommands[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
 /** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
 export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
   const { shrunk, futures } = state;
-  const [later, setLater] = useState<Later>('dropped');
+  const [later, setLater] = useState<LaterCommands>('dropped');
   const words = say.hunt.futures;
   return (
     <section className="hunt-chart" aria-label={words.name}>
@@ -58,15 +58,15 @@ function Plot({
   later,
   onOpen,
 }: {
-  run: Failing;
+  run: FailingRun;
   futures: Futures;
-  later: Later;
+  later: LaterCommands;
   onOpen: Open;
 }) {
   const { scenario, finding } = run;
   const curve = futures[later];
-  const moments = [...new Set([...momentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
-  const percent = (at: SimTime) => 100 * columnShareOf(moments, at);
+  const moments = [...new Set([...branchMomentsOf(run), ...curve.map(({ at }) => at)])].sort((a, b) => a - b);
+  const percent = (at: SimTime) => 100 * fractionByColumns(moments, at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
@@ -113,7 +113,7 @@ function Plot({
         ))}
       </div>
       <ol className="hunt-lanes">
-        {lanesOf(scenario.commands)
+        {commandLanesOf(scenario.commands)
           .map((lane) => ({ ...lane, index: scenario.commands.indexOf(lane.command) }))
           .slice(-LANES_MAX)
           .map(({ command, until, index }) => {
@@ -127,7 +127,7 @@ function Plot({
                   data-left={left > 60 || undefined}
                   style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
                 >
-                  {stepWords(command, scenario.commands)}
+                  {commandLabel(command, scenario.commands)}
                 </span>
               </li>
             );
@@ -156,7 +156,7 @@ const BLOSSOMS = [
   [88, 32],
 ] as const;
 
-function Bouquet({ branching }: { branching: Branching }) {
+function Bouquet({ branching }: { branching: FuturesAtMoment }) {
   // Group the failing futures on the right, so that their share is easy to see.
   const escapes = branching.fails.filter((fails) => !fails).length;
   return (

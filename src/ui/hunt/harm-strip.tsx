@@ -1,4 +1,4 @@
-import type { Failing, HuntState } from '../../hunt/index.ts';
+import type { FailingRun, HuntState } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -6,14 +6,14 @@ interface HarmProps {
   readonly state: HuntState;
   /** True while the hunt is running. The phase alone does not say so, since a hunt that ends with an error stays in its phase. */
   readonly isWorking: boolean;
-  readonly onOpen: (harmful: Failing) => void;
+  readonly onOpen: (harmful: FailingRun) => void;
 }
 
 /**
  * Shown if the hunt's failing run breaks only an internal invariant: offers a run in which a client or target is harmed, or says that none
  * was found.
  */
-export function HarmStrip({ state, isWorking, onOpen }: HarmProps) {
+export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
   const { harm } = state;
   if (harm === null) return null;
   const words = say.hunt.harm;

@@ -1,34 +1,36 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { storyLeftOut } from '../../hunt/bases.ts';
-import { FUTURES_PER_MOMENT, isUnchanged } from '../../hunt/index.ts';
-import type { Failing, HuntPlan } from '../../hunt/index.ts';
+import { FUTURES_PER_MOMENT, isUnchangedTrial } from '../../hunt/index.ts';
+import type { FailingRun, HuntPlan } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { WHY } from '../../scenario/link/viewpoint.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
 import { runAddress } from '../../scenario/link/address.ts';
 import { ruleById } from '../state/rules.ts';
-import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
+import { RUN_SCREEN, withBrokenRule, withoutHunt } from '../state/screen.ts';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import { allTrials, isDrawn, sessionFor } from './session.ts';
-import type { HuntSession, Session } from './session.ts';
+import { allTrials, usesRandomScenarios, sessionFor } from './session.ts';
+import type { HuntSession, HuntSessionState } from './session.ts';
 import { usePage } from '../state/context.ts';
 import type { HuntRequest } from '../state/screen.ts';
-import { say, tellRule, tellStory } from '../strings/index.ts';
+import { say, translateRule, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
-import { unitStyle, useVenue } from '../widgets/use-venue.ts';
-import { DamageCard, DotsCard, ShrinkCard } from './cards.tsx';
+import { unitStyle, useDisplayMode } from '../widgets/use-venue.ts';
+import { FailureCard, TrialsCard, ShrinkCard } from './cards.tsx';
 import { FuturesChart } from './futures-chart.tsx';
-import { HarmStrip } from './harm-strip.tsx';
-import { MarksChart } from './marks-chart.tsx';
+import { HarmSearchStatus } from './harm-strip.tsx';
+import { CoverageChart } from './marks-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import './hunt.css';
 
 /** A run opened from the hunt starts this long before the moment of interest. */
 const LEAD_US = US_PER_S;
+
+const viewpointBefore = (at: SimTime) => ({ at: Math.max(0, at - LEAD_US), selection: null, clicks: [] });
 
 /**
  * The screen of a hunt: the search for a failing run, the shrinking of that run, its violation, and the moment from which failure was
@@ -36,7 +38,7 @@ const LEAD_US = US_PER_S;
  */
 export function HuntScreen({ request }: { request: HuntRequest }) {
   const page = usePage();
-  const venue = useVenue();
+  const venue = useDisplayMode();
   const session = useMemo(() => sessionFor(page, request), [page, request]);
   const shown = useStore(session.store);
   const { plan, state, error } = shown;
@@ -50,18 +52,17 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
 
   const rule = ruleById(plan.off[0] ?? '');
   const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
-    const viewpoint = { at: Math.max(0, at - LEAD_US), selection: null, clicks: [] };
-    await page.openDocument(scenario, viewpoint, breaking === null);
+    await page.openDocument(scenario, viewpointBefore(at), breaking === null);
     if (page.store.getState().scenario === scenario)
-      page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN, breaking) });
+      page.store.setState({ huntLeft: request, screen: withBrokenRule(RUN_SCREEN, breaking) });
   };
-  const watchFailure = ({ scenario, finding }: Failing) => {
+  const watchFailure = ({ scenario, finding }: FailingRun) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
     // The control run had all rules on, so it blames a particular rule only if that was the only rule off.
-    const breaking = plan.off.length === 1 ? (rule?.id ?? null) : WHY;
+    const breaking = plan.off.length === 1 ? (rule?.id ?? null) : WHY_IT_BROKE;
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };
-  const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
+  const failing: FailingRun | null = state.shrunk ?? state.unrelated[0] ?? null;
   const known = knownFailureOf(shown);
   const sentence =
     known === null ? sentenceOf(shown) : say.hunt.sentence.both(sentenceOf(shown), say.hunt.known);
@@ -78,17 +79,21 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
       >
         <Sentence words={sentence} />
         <div className="hunt-cards">
-          <DotsCard
+          <TrialsCard
             dots={dots}
             shown={shown}
             onOpen={({ scenario, finding }) => void watch(scenario, finding?.at ?? 0)}
           />
           <ShrinkCard state={state} actions={tried.deeds} />
-          <DamageCard shown={shown} />
+          <FailureCard shown={shown} />
         </div>
-        <HarmStrip state={state} isWorking={isWorking} onOpen={(harmful) => void watchFailure(harmful)} />
+        <HarmSearchStatus
+          state={state}
+          isWorking={isWorking}
+          onOpen={(harmful) => void watchFailure(harmful)}
+        />
         {showsMarks ? (
-          <MarksChart tried={tried} />
+          <CoverageChart tried={tried} />
         ) : (
           <FuturesChart state={state} onOpen={(scenario, at) => void watch(scenario, at)} />
         )}
@@ -98,7 +103,8 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
           <p>
             {rule !== null && (
               <>
-                <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{plan.off.join(', ')}</code>
+                <strong>{say.breaking.ruleOff}</strong> {translateRule(rule)}{' '}
+                <code>{plan.off.join(', ')}</code>
               </>
             )}
           </p>
@@ -140,17 +146,17 @@ function hasChoices(request: HuntRequest): boolean {
 }
 
 /** Returns the story that is known to fail without the hunt's rule; null once the hunt has found a failure of its own. */
-function knownFailureOf({ plan, state, earlier }: Session): ScenarioDoc | null {
+function knownFailureOf({ plan, state, earlier }: HuntSessionState): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
   return hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
 }
 
-function sentenceOf({ plan, state, earlier, error }: Session): string {
+function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
   const { phase, stopped, find, shrunk, futures, dots } = state;
   const words = say.hunt.sentence;
   if (error !== null) return words.broken(error);
   if (find === null || shrunk === null) {
-    if (phase !== 'done' && isDrawn(plan)) return words.huntingDrawn;
+    if (phase !== 'done' && usesRandomScenarios(plan)) return words.huntingDrawn;
     if (phase !== 'done') return plan.off.length > 0 ? words.huntingWithout : words.hunting;
     if (dots.length === 0) return earlier.dots.length === 0 ? words.stoppedAtOnce : words.stoppedAgain;
     return earlier.dots.some(({ outcome }) => outcome === 'failed')
@@ -159,7 +165,7 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   }
   const steps = shrunk.scenario.commands.length;
   if (phase === 'shrinking')
-    return isUnchanged(plan, find.trial)
+    return isUnchangedTrial(plan, find.trial)
       ? words.failsUnchanged
       : words.shrinking(find.trial + 1, find.scenario.commands.length);
   const enough = words.enough(steps);
@@ -201,14 +207,14 @@ function useEscape(act: () => void): void {
 
 function titleOf(plan: HuntPlan): string {
   const { titleIn, search } = say.hunt;
-  if (plan.scenario !== null) return titleIn(tellStory(plan.scenario.id, plan.scenario.title));
-  return isDrawn(plan) ? titleIn(search.drawn) : say.header.hunt;
+  if (plan.scenario !== null) return titleIn(translateStory(plan.scenario.id, plan.scenario.title));
+  return usesRandomScenarios(plan) ? titleIn(search.drawn) : say.header.hunt;
 }
 
 /** The hunt screen's header. Its Copy link button links to the failing run, and is disabled until there is one. */
-function HuntHeader({ title, failing }: { title: string; failing: Failing | null }) {
+function HuntHeader({ title, failing }: { title: string; failing: FailingRun | null }) {
   const page = usePage();
-  const copyLink = ({ scenario, finding, print }: Failing) =>
+  const copyLink = ({ scenario, finding, print }: FailingRun) =>
     page.copyLink(runAddress(scenario, { at: finding.at, selection: null, look: 'story' }, print));
   const link = (
     <button

@@ -1,25 +1,25 @@
 import { useState } from 'react';
 import { marksNotReached } from '../../hunt/index.ts';
-import type { Tried } from '../../hunt/index.ts';
-import { SOMETIMES_IDS } from '../../model/sometimes.ts';
+import type { HuntCoverage } from '../../hunt/index.ts';
+import { COVERAGE_POINT_IDS } from '../../model/sometimes.ts';
 import { say } from '../strings/index.ts';
 
 const subsystemOf = (mark: string) => mark.slice(0, mark.indexOf('.'));
 
-const SUBSYSTEMS = [...new Set(SOMETIMES_IDS.map(subsystemOf))].map((name) => ({
+const SUBSYSTEMS = [...new Set(COVERAGE_POINT_IDS.map(subsystemOf))].map((name) => ({
   name,
-  marks: SOMETIMES_IDS.filter((mark) => subsystemOf(mark) === name),
+  marks: COVERAGE_POINT_IDS.filter((mark) => subsystemOf(mark) === name),
 }));
 
 /**
  * Shows the coverage of a hunt that has found no failure. Expanded, it has a square for each coverage point, and lists the points that no
  * trial reached.
  */
-export function MarksChart({ tried }: { tried: Tried }) {
+export function CoverageChart({ tried }: { tried: HuntCoverage }) {
   const words = say.hunt.marks;
   const [isOpen, setOpen] = useState(false);
   const missed = marksNotReached(tried);
-  const all = SOMETIMES_IDS.length;
+  const all = COVERAGE_POINT_IDS.length;
   return (
     <section className="hunt-chart" aria-label={words.name}>
       <header>

@@ -5,7 +5,7 @@ import { usePage } from '../state/context.ts';
 import { huntHere, openHunt } from '../state/navigate.ts';
 import { DRAWN_HUNT } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
-import type { Search } from './session.ts';
+import type { HuntSearchOptions } from './session.ts';
 
 const SECONDS = [1, 2, 5, 10, 30, 60];
 const FIRST_MS = 5_000;
@@ -16,7 +16,7 @@ export function SearchForm({
   onChange,
 }: {
   plan: HuntPlan;
-  onChange: (change: Partial<Search>) => void;
+  onChange: (change: Partial<HuntSearchOptions>) => void;
 }) {
   const page = usePage();
   const { scenario, goal, seed } = plan;

@@ -1,11 +1,18 @@
 import { createStore } from 'zustand/vanilla';
-import { addTried, DEFAULT_BUDGET, DEFAULT_PLAN, hunt, NOTHING_TRIED, startOf } from '../../hunt/index.ts';
-import type { HuntPlan, HuntState, Shrunk, HuntAnswer, HuntJob } from '../../hunt/index.ts';
+import {
+  addCoverage,
+  DEFAULT_BUDGET,
+  DEFAULT_PLAN,
+  hunt,
+  EMPTY_COVERAGE,
+  initialHuntState,
+} from '../../hunt/index.ts';
+import type { HuntPlan, HuntState, ShrunkRun, HuntAnswer, HuntJob } from '../../hunt/index.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
-import { drawDamage } from './damage.ts';
-import type { DrawnDamage } from './damage.ts';
+import { drawFailure } from './damage.ts';
+import type { FailurePicture } from './damage.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 
 /**
@@ -16,28 +23,28 @@ const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
 
 export type TrialsSoFar = Pick<HuntState, 'dots' | 'tried'>;
 
-const NO_TRIALS: TrialsSoFar = { dots: [], tried: NOTHING_TRIED };
+const NO_TRIALS: TrialsSoFar = { dots: [], tried: EMPTY_COVERAGE };
 
 /** The fields of a hunt's plan that the user may change. */
-export type Search = Pick<HuntPlan, 'goal' | 'seed'>;
+export type HuntSearchOptions = Pick<HuntPlan, 'goal' | 'seed'>;
 
-export interface Session {
+export interface HuntSessionState {
   readonly plan: HuntPlan;
   readonly state: HuntState;
   /** The trials from before the user pressed "Hunt on" to continue the hunt. */
   readonly earlier: TrialsSoFar;
   /** The illustration of the failure; null until shrinking is over. */
-  readonly damage: DrawnDamage | null;
+  readonly damage: FailurePicture | null;
   readonly error: string | null;
 }
 
 /** Returns all trials of the hunt, from both before and after the user pressed "Hunt on". */
-export function allTrials({ earlier, state }: Session): TrialsSoFar {
-  return { dots: [...earlier.dots, ...state.dots], tried: addTried(earlier.tried, state.tried) };
+export function allTrials({ earlier, state }: HuntSessionState): TrialsSoFar {
+  return { dots: [...earlier.dots, ...state.dots], tried: addCoverage(earlier.tried, state.tried) };
 }
 
 /** True if the hunt searches randomly generated scenarios: it has no scenario of its own, and no rule off. */
-export function isDrawn({ scenario, off }: HuntPlan): boolean {
+export function usesRandomScenarios({ scenario, off }: HuntPlan): boolean {
   return scenario === null && off.length === 0;
 }
 
@@ -55,7 +62,7 @@ function planOf(request: HuntRequest): HuntPlan {
  * Returns the shrunk failing run, or null until shrinking is over. A failure is already reported in the `hunting` phase, but its long run
  * is not worth drawing.
  */
-function shrunkOf({ phase, shrunk }: HuntState): Shrunk | null {
+function shrunkOf({ phase, shrunk }: HuntState): ShrunkRun | null {
   return phase === 'hunting' || phase === 'shrinking' ? null : shrunk;
 }
 
@@ -83,9 +90,9 @@ export class HuntSession {
     request: HuntRequest,
   ) {
     const plan = planOf(request);
-    this.store = createStore<Session>(() => ({
+    this.store = createStore<HuntSessionState>(() => ({
       plan,
-      state: startOf(plan),
+      state: initialHuntState(plan),
       earlier: NO_TRIALS,
       damage: null,
       error: null,
@@ -112,7 +119,7 @@ export class HuntSession {
     void this.run({ ...session.plan, from: session.state.next }, allTrials(session));
   }
 
-  startOver(change: Partial<Search>): void {
+  startOver(change: Partial<HuntSearchOptions>): void {
     void this.run({ ...this.store.getState().plan, ...change, from: 0 }, NO_TRIALS);
   }
 
@@ -124,7 +131,7 @@ export class HuntSession {
     this.drawing = new AbortController();
     const { signal } = this.drawing;
     try {
-      const damage = await drawDamage(() => this.page.startSpareEngine(signal), failing, plan.goal);
+      const damage = await drawFailure(() => this.page.startSpareEngine(signal), failing, plan.goal);
       this.store.setState({ damage });
     } catch (error) {
       if (!signal.aborted) this.fail(error);
@@ -150,7 +157,7 @@ export class HuntSession {
       this.store.setState({ state });
       if (isNew) void this.draw();
     };
-    this.store.setState({ plan, earlier, state: startOf(plan), damage: null, error: null });
+    this.store.setState({ plan, earlier, state: initialHuntState(plan), damage: null, error: null });
     try {
       const ended = await hunt(plan, pool.runJobs, onState);
       if (!ended.ok) throw new Error(tell(ended.error));

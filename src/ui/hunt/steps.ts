@@ -1,5 +1,5 @@
-import { endsOf } from '../../hunt/index.ts';
-import type { Find, Shrunk } from '../../hunt/index.ts';
+import { faultEndsOf } from '../../hunt/index.ts';
+import type { FailingTrial, ShrunkRun } from '../../hunt/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
@@ -7,7 +7,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
  * A row in the list of a failing run's commands: kept, struck out by shrinking, or several struck ones folded. `index` is that of its first
  * command in the unshrunk run.
  */
-export type StepRow =
+export type ShrinkRow =
   | { readonly is: 'kept' | 'struck'; readonly index: number; readonly command: ScenarioCommand }
   | { readonly is: 'folded'; readonly index: number; readonly count: number };
 
@@ -18,14 +18,14 @@ const ROWS_MAX = 10;
  * Returns rows for all commands of the failing run. While the list is too long, the longest sequence of struck commands is folded into one
  * row.
  */
-export function stepRows(
-  find: Pick<Find, 'scenario'>,
-  { scenario, kept }: Pick<Shrunk, 'scenario' | 'kept'>,
-): readonly StepRow[] {
-  const stretches: StepRow[][] = [];
+export function shrinkRows(
+  find: Pick<FailingTrial, 'scenario'>,
+  { scenario, kept }: Pick<ShrunkRun, 'scenario' | 'kept'>,
+): readonly ShrinkRow[] {
+  const stretches: ShrinkRow[][] = [];
   for (const [index, original] of find.scenario.commands.entries()) {
     const command = scenario.commands[kept.indexOf(index)];
-    const row: StepRow = {
+    const row: ShrinkRow = {
       is: command === undefined ? 'struck' : 'kept',
       index,
       command: command ?? original,
@@ -45,7 +45,7 @@ export function stepRows(
 }
 
 /** A command, and how long its effect lasts. */
-export interface Lane {
+export interface CommandLane {
   readonly command: ScenarioCommand;
   /** When the command's effect ends: `end` if no later command ends it, null if the effect has no duration. */
   readonly until: SimTime | 'end' | null;
@@ -54,9 +54,12 @@ export interface Lane {
 const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
 
 /** Returns a lane for each command, except for commands that only end the effect of another. */
-export function lanesOf(commands: readonly ScenarioCommand[]): readonly Lane[] {
-  const ends = endsOf(commands);
+export function commandLanesOf(commands: readonly ScenarioCommand[]): readonly CommandLane[] {
+  const ends = faultEndsOf(commands);
   return commands
-    .map((command, i): Lane => ({ command, until: ends[i]?.at ?? (LASTING.has(command.do) ? 'end' : null) }))
+    .map((command, i): CommandLane => ({
+      command,
+      until: ends[i]?.at ?? (LASTING.has(command.do) ? 'end' : null),
+    }))
     .filter(({ command }) => !ends.includes(command));
 }

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { SOURCE_H, type Source } from './source.ts';
+import { ATTRIBUTION_HEIGHT, type Attribution } from './source.ts';
 import { svgOf } from './svg.ts';
 
 /** The file format in which a pane is exported as an image. */
@@ -11,12 +11,16 @@ const FOOT = '.story-foot, .lesson-foot';
 const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
 /** Exports one pane as it looks now, with its fonts: as a PNG of twice its size, or as an SVG of shapes and text. */
-export async function exportImage(pane: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
+export async function exportImage(
+  pane: HTMLElement,
+  format: PictureFormat,
+  source: Attribution,
+): Promise<Blob> {
   const fonts = await embeddedFonts();
   const height = heightOf(pane);
   const svg = svgOf(pane, height, fonts, source, CONTROLS);
   if (format === 'svg') return new Blob([svg], { type: 'image/svg+xml' });
-  const canvas = new OffscreenCanvas(2 * pane.offsetWidth, 2 * (height + SOURCE_H));
+  const canvas = new OffscreenCanvas(2 * pane.offsetWidth, 2 * (height + ATTRIBUTION_HEIGHT));
   const ctx = must(canvas.getContext('2d'), 'a canvas');
   ctx.scale(2, 2);
   await drawSvg(ctx, svg);

@@ -2,21 +2,25 @@ import { formatMoment } from '../../model/time.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { timersWords } from '../widgets/timers-switch.tsx';
+import { timersLabelText } from '../widgets/timers-switch.tsx';
 
 /** The line below an exported image or video, which says that it is simulated, and which run and moment it shows. */
-export interface Source {
+export interface Attribution {
   readonly words: string;
   readonly link: string;
 }
-export const SOURCE_H = 24;
+export const ATTRIBUTION_HEIGHT = 24;
 
 /** The longest link that is printed on an exported image, in characters: nobody would type in a longer one. */
 const LINK_SHOWN_MAX = 90;
 /** An exported image narrower than this has no room for its link. */
 const LINK_FROM_PX = 900;
 
-export function sourceOf({ scenario, screen, shownAt }: UiState, pane: HTMLElement, link = ''): Source {
+export function attributionOf(
+  { scenario, screen, shownAt }: UiState,
+  pane: HTMLElement,
+  link = '',
+): Attribution {
   const rule = brokenRuleOf(screen);
   // A view of two runs side by side has its own time, and may show a story other than the open one.
   const showsOpenRun = scenario !== null && pane.querySelector('.breaking-sides, .fork') === null;
@@ -24,7 +28,7 @@ export function sourceOf({ scenario, screen, shownAt }: UiState, pane: HTMLEleme
   const parts = [
     say.sharing.simulated,
     rule === null ? document.title : say.app.pageTitle(rule),
-    ...(showsOpenRun ? [formatMoment(shownAt), timersWords(scenario)] : []),
+    ...(showsOpenRun ? [formatMoment(shownAt), timersLabelText(scenario)] : []),
     ...(showsLink ? [link] : []),
   ];
   return { words: parts.join(' · '), link };

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { printable } from '../../base/text.ts';
-import { SOURCE_H, type Source } from './source.ts';
+import { ATTRIBUTION_HEIGHT, type Attribution } from './source.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing', 'word-spacing'];
@@ -31,12 +31,12 @@ export function svgOf(
   pane: HTMLElement,
   paneH: number,
   fonts: string,
-  source: Source,
+  source: Attribution,
   omit = UNSEEN,
 ): string {
   const { x, y, width } = pane.getBoundingClientRect();
   const bottom = y + paneH;
-  const height = paneH + SOURCE_H;
+  const height = paneH + ATTRIBUTION_HEIGHT;
   const svg = add(null, 'svg', { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   // The language selects the Chinese forms of characters that Japanese also has.
   svg.setAttribute('xml:lang', document.documentElement.lang);
@@ -46,7 +46,7 @@ export function svgOf(
   // A lesson's highlight rings are drawn last, above everything, wherever they are in the document.
   draw(pane, svg, `${UNSEEN}, ${omit}, .lesson-ring`);
   for (const ring of pane.querySelectorAll('.lesson-ring')) draw(ring, svg);
-  add(svg, 'rect', { x, y: bottom, width, height: SOURCE_H, fill: rgba(backgroundColor) });
+  add(svg, 'rect', { x, y: bottom, width, height: ATTRIBUTION_HEIGHT, fill: rgba(backgroundColor) });
   pen().font = '11px sans-serif';
   add(add(svg, 'a', { href: source.link }), 'text', {
     x: x + 12,

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Rect } from '../base/geometry.ts';
-import { type Drawing, type Label, NAMES_PX } from './drawing.ts';
+import { type Drawing, type Label, LANE_NAMES_PX } from './drawing.ts';
 import './lanes.css';
 
 interface Props {
@@ -25,8 +25,8 @@ export function Lanes({ drawing, edge, children }: Props) {
     <>
       {lanes.map(({ name, box, hasLine }) => (
         <g key={name} className="lanes-lane">
-          <rect {...attributesOf(box)} rx={9} />
-          {hasLine && <path d={`M${NAMES_PX} ${box.y + box.h / 2}H${box.w - 12}`} />}
+          <rect {...rectAttributes(box)} rx={9} />
+          {hasLine && <path d={`M${LANE_NAMES_PX} ${box.y + box.h / 2}H${box.w - 12}`} />}
         </g>
       ))}
       {children}
@@ -34,7 +34,7 @@ export function Lanes({ drawing, edge, children }: Props) {
         <path key={i} className="lanes-guide" data-step={isStep || undefined} d={`M${x} ${top}V${bottom}`} />
       ))}
       {shades.map(({ box, look }, i) => (
-        <rect key={i} className="lanes-shade" data-look={look} {...attributesOf(upToEdge(box))} />
+        <rect key={i} className="lanes-shade" data-look={look} {...rectAttributes(upToEdge(box))} />
       ))}
       {bars.map(({ box, look, goesOn }, i) => (
         <path
@@ -67,7 +67,7 @@ export function Lanes({ drawing, edge, children }: Props) {
         )}
       {marks.map(({ box, dot, text, look, number }, i) => (
         <g key={i} className="lanes-mark" data-look={look}>
-          {text.words !== '' && <rect {...attributesOf(box)} rx={box.h / 2} />}
+          {text.words !== '' && <rect {...rectAttributes(box)} rx={box.h / 2} />}
           <Words label={text} look={look} />
           <circle cx={dot.x} cy={dot.y} r={number === null ? 3 : dotPx - 0.5} />
           {number !== null && (
@@ -86,7 +86,7 @@ export function Lanes({ drawing, edge, children }: Props) {
 function Names({ lanes }: Pick<Drawing, 'lanes'>) {
   return (
     <g className="lanes-names">
-      <rect width={NAMES_PX - 4} height="100%" />
+      <rect width={LANE_NAMES_PX - 4} height="100%" />
       {lanes.flatMap(({ name, box }) =>
         name.split(/(?<=^\S{9,}) /).map((line, i, { length }) => (
           <text key={`${name} ${i}`} x={10} y={box.y + box.h / 2 + 14 * (i - (length - 1) / 2)}>
@@ -134,7 +134,7 @@ function Words({
   );
 }
 
-export const attributesOf = ({ x, y, w, h }: Rect) => ({ x, y, width: w, height: h });
+export const rectAttributes = ({ x, y, w, h }: Rect) => ({ x, y, width: w, height: h });
 
 /** Returns a bar's SVG path. The bar of a state that continues has a pointed end. */
 function outlineOf({ x, y, w, h }: Rect, goesOn: boolean): string {

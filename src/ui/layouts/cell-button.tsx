@@ -1,16 +1,16 @@
 import { WATCHED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { Cell } from '../../scenario/layouts/cells.ts';
+import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
-import { cellWords, shareOf } from './words.ts';
+import { cellText, stoppedRegionsText } from './words.ts';
 
 const END_MS = WATCHED_UNTIL / US_PER_MS;
 /** The latency scale in ms that all sparklines share, so that they can be compared. */
 const SCALE = logScale(2, 600);
 
 interface CellProps {
-  readonly cell: Cell;
+  readonly cell: FailureCell;
   /** The name of the zone, city or link that failed. Set only if the row has a cell for each place. */
   readonly place?: string;
   /** The names of the layout and the failure, for a screen reader. */
@@ -20,8 +20,8 @@ interface CellProps {
 }
 
 export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
-  const { tone, head, note, cost } = cellWords(cell);
-  const share = shareOf(cell);
+  const { tone, head, note, cost } = cellText(cell);
+  const share = stoppedRegionsText(cell);
   return (
     <button
       type="button"
@@ -50,7 +50,7 @@ export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
 }
 
 /** Returns the run that represents a cell: the first seed's, unless only a later seed needs an operator to act. */
-export function runToShow({ runs, remedy }: Cell): FailureRun {
+export function runToShow({ runs, remedy }: FailureCell): FailureRun {
   return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }
 
@@ -58,14 +58,14 @@ export function runToShow({ runs, remedy }: Cell): FailureRun {
  * Returns a run's intervals without service, in ms. An outage that needs an operator is one interval: its gaps have meaningless holes,
  * where a client gave up a write and began another.
  */
-export function stopsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
+export function outageIntervalsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
   const [first] = gaps;
   if (remedy !== null && first !== undefined) return [[first[0], END_MS]];
   return gaps.map(([from, until]) => [from, until ?? END_MS]);
 }
 
 function Sparkline({ run }: { run: FailureRun }) {
-  const stops = stopsOf(run);
+  const stops = outageIntervalsOf(run);
   const isServed = (second: number) =>
     stops.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);
   const stretches: { x: number; y: number }[][] = [[]];

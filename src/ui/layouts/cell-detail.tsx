@@ -3,7 +3,7 @@ import { FAILS_AT, WATCHED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { cellOf } from '../../scenario/layouts/cells.ts';
-import type { Cell } from '../../scenario/layouts/cells.ts';
+import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { zonesLost } from '../../scenario/layouts/failures.ts';
 import { cellScenario, LAYOUT_SEEDS, WATCH_FROM } from '../../scenario/layouts/runs.ts';
 import { rect } from '../base/geometry.ts';
@@ -15,29 +15,36 @@ import { usePage } from '../state/context.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
-import { runToShow, stopsOf } from './cell-button.tsx';
-import type { Column } from './columns.ts';
+import { runToShow, outageIntervalsOf } from './cell-button.tsx';
+import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
-import { cellWords, msOf, placeOf, reasonOf, spanOf, titleOf } from './words.ts';
+import {
+  cellText,
+  formatLatencyMs,
+  failurePlaceName,
+  explainCell,
+  formatMinMax,
+  layoutTitle,
+} from './words.ts';
 
 /** The details of an expanded cell: what failed, an explanation of the result, a chart of write latency, and a button to watch each seed. */
-export function CellDetail({ column, cell }: { column: Column; cell: Cell }) {
+export function CellDetail({ column, cell }: { column: LayoutColumn; cell: FailureCell }) {
   const page = usePage();
   const { layout, load } = column;
   const { failure, runs } = cell;
   const words = say.layouts;
-  const place = placeOf(layout, failure);
-  const title = `${titleOf(column)} · ${words.rows[failure.kind]}${place === '' ? '' : ` (${place})`}`;
+  const place = failurePlaceName(layout, failure);
+  const title = `${layoutTitle(column)} · ${words.rows[failure.kind]}${place === '' ? '' : ` (${place})`}`;
   return (
     <section className="layouts-detail" aria-label={title}>
       <div>
         <h2>{title}</h2>
         <LayoutMap layout={layout} lost={zonesLost(failure)} />
-        <p>{reasonOf(layout, cell)}</p>
+        <p>{explainCell(layout, cell)}</p>
         <ul>
           {runs.map((run, i) => {
             const seed = LAYOUT_SEEDS[i] ?? 0;
-            const { head, note, cost } = cellWords(
+            const { head, note, cost } = cellText(
               cellOf(failure, { ...column.known, [failure.id]: [run] }) ?? cell,
             );
             const watch = () =>
@@ -94,12 +101,12 @@ function WritesChart({ run }: { run: FailureRun }) {
       align: 'center',
     },
   });
-  const stops = stopsOf(run);
+  const stops = outageIntervalsOf(run);
   const longest = stops.toSorted((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
   const stopWords =
     run.withoutServiceMs === null
       ? words.noEnd
-      : words.cell.without(spanOf({ min: run.withoutServiceMs, max: run.withoutServiceMs }, 's'));
+      : words.cell.without(formatMinMax({ min: run.withoutServiceMs, max: run.withoutServiceMs }, 's'));
   const layers: PlotLayer[] = [
     ...stops.map(([from, to]): PlotLayer => ({
       is: 'band',
@@ -115,10 +122,17 @@ function WritesChart({ run }: { run: FailureRun }) {
       : [label(((longest[0] + longest[1]) / 2) * US_PER_MS, 1_500, stopWords, stopColour)]),
     ...(run.slowestMsBefore === null
       ? []
-      : [label(FAILS_AT / 2, run.slowestMsBefore, msOf(run.slowestMsBefore), colours.ink)]),
+      : [label(FAILS_AT / 2, run.slowestMsBefore, formatLatencyMs(run.slowestMsBefore), colours.ink)]),
     ...(run.slowestMsAfter === null
       ? []
-      : [label(WATCHED_UNTIL - FAILS_AT / 2, run.slowestMsAfter, msOf(run.slowestMsAfter), colours.ink)]),
+      : [
+          label(
+            WATCHED_UNTIL - FAILS_AT / 2,
+            run.slowestMsAfter,
+            formatLatencyMs(run.slowestMsAfter),
+            colours.ink,
+          ),
+        ]),
   ];
   const box = rect(48, 4, Math.max(1, size.w - 52), Math.max(1, size.h - 26));
   const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: tickMs }, layers };

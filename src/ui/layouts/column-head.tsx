@@ -3,22 +3,22 @@ import { LAYOUTS_MAX } from '../../model/layouts.ts';
 import { PRESET_IDS } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { loaded } from '../../scenario/layouts/runs.ts';
+import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { progressOf } from './columns.ts';
-import type { Column } from './columns.ts';
+import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
-import { titleOf } from './words.ts';
-import { ownTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
-import { PlacesDialog } from './places-dialog.tsx';
+import { layoutTitle } from './words.ts';
+import { customTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
+import { ZoneCitiesDialog } from './places-dialog.tsx';
 
 /** The length of the run that opens in the builder when the user edits a layout. */
 const BUILDER_US = 20_000_000;
 
 interface HeadProps {
-  readonly column: Column;
+  readonly column: LayoutColumn;
   readonly index: number;
   readonly request: LayoutsRequest;
   readonly lost?: readonly string[];
@@ -31,15 +31,15 @@ export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
   const words = say.layouts;
   return (
     <div className="layouts-head">
-      <h2 className="truncate" title={titleOf(column)}>
-        {titleOf(column)}
+      <h2 className="truncate" title={layoutTitle(column)}>
+        {layoutTitle(column)}
       </h2>
       <ChangeButton column={column} {...props} />
       <LayoutMap layout={column.layout} {...(lost && { lost })} />
       {children}
       {column.problem !== null && <p role="alert">{words.cannotRun(column.problem)}</p>}
-      {ownTimersOf(column.layout).length > 0 && (
-        <p role="note">{words.ownTimers(ownTimersOf(column.layout).join(', '))}</p>
+      {customTimersOf(column.layout).length > 0 && (
+        <p role="note">{words.ownTimers(customTimersOf(column.layout).join(', '))}</p>
       )}
       {column.dropped.length > 0 && <p role="note">{words.dropped(column.dropped.join(', '))}</p>}
       {column.preset === null && done < all && (
@@ -68,12 +68,15 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
   const unused = PRESET_IDS.find((id) => !request.of.includes(id));
   const edit = () => {
     const { layout, load } = column;
-    const { waitsUs: _, ...run } = loaded(
+    const { waitsUs: _, ...run } = scenarioWithLoad(
       { layout, load, seed: layout.seed },
       layout.cluster.clientAz,
       BUILDER_US,
     );
-    return page.openDocument({ ...run, title: titleOf(column) }, { ...NO_VIEWPOINT, at: 0, opens: 'edit' });
+    return page.openDocument(
+      { ...run, title: layoutTitle(column) },
+      { ...NO_VIEWPOINT, at: 0, opens: 'edit' },
+    );
   };
   const item = (name: string, run: () => unknown) => (
     <MenuItem key={name} className="menu-item" onSelect={() => void run()}>
@@ -86,7 +89,7 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
         type="button"
         className="layouts-change"
         aria-haspopup="menu"
-        aria-label={`${words.title}: ${titleOf(column)}`}
+        aria-label={`${words.title}: ${layoutTitle(column)}`}
         onClick={() => setOpen(true)}
       >
         {words.title}
@@ -97,7 +100,7 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
             item(presets[id], () => show(request.of.with(index, id))),
           )}
           {scenario !== null &&
-            item(words.openRun(titleOf({ preset: null, layout: scenario })), () =>
+            item(words.openRun(layoutTitle({ preset: null, layout: scenario })), () =>
               show(request.of.with(index, scenario)),
             )}
           <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
@@ -111,7 +114,7 @@ function ChangeButton({ column, index, request }: Omit<HeadProps, 'lost'>) {
         </Menu>
       )}
       {asksPlaces && (
-        <PlacesDialog
+        <ZoneCitiesDialog
           layout={column.layout}
           onClose={() => setAsksPlaces(false)}
           onDone={(layout) => {

@@ -1,36 +1,36 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import type { LayoutLoad, LayoutRun } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { KnownRuns } from '../../scenario/layouts/cells.ts';
+import type { FinishedLayoutRuns } from '../../scenario/layouts/cells.ts';
 import { droppedSettings } from '../../scenario/layouts/dropped.ts';
 import { layoutOf } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
-import { LAYOUT_SEEDS, runsOf } from '../../scenario/layouts/runs.ts';
-import type { LayoutAnswer, LayoutJob } from '../../scenario/layouts/runs.ts';
+import { LAYOUT_SEEDS, layoutRunIds } from '../../scenario/layouts/runs.ts';
+import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 
 /** A column of the comparison: one cluster layout under one load, with the results of its runs so far. */
-export interface Column {
+export interface LayoutColumn {
   readonly preset: PresetId | null;
   readonly layout: ScenarioDoc;
   readonly load: LayoutLoad;
   /** The settings of the source scenario that the comparison of layouts ignores. */
   readonly dropped: readonly string[];
-  known: KnownRuns;
+  known: FinishedLayoutRuns;
   /** Why the layout cannot be run; null if it can. */
   problem: string | null;
 }
 
-const RECORDED = import.meta.glob<KnownRuns>('./recorded/*.json', { import: 'default' });
+const RECORDED = import.meta.glob<FinishedLayoutRuns>('./recorded/*.json', { import: 'default' });
 
 /** A cache of columns and their results. It outlives the screen, so the user can watch a cell's run and come back. */
-const kept = new Map<string, Column>();
+const kept = new Map<string, LayoutColumn>();
 
-function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
+function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): LayoutColumn {
   const isPreset = typeof choice === 'string';
   const made = isPreset ? ({ ok: true, value: presetLayout(choice) } as const) : layoutOf(choice);
   const layout = made.ok ? made.value : (choice as ScenarioDoc);
@@ -49,7 +49,7 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
 }
 
 /** Returns a column for each requested layout. Presets load recorded results; other layouts are run by workers while the screen is open. */
-export function useColumns({ of, load }: LayoutsRequest): readonly Column[] {
+export function useColumns({ of, load }: LayoutsRequest): readonly LayoutColumn[] {
   const page = usePage();
   const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
@@ -67,38 +67,38 @@ export function useColumns({ of, load }: LayoutsRequest): readonly Column[] {
 }
 
 /** Returns how many of a column's runs have finished, and how many it has in all. */
-export function progressOf({ layout, known, problem }: Column): { done: number; all: number } {
+export function progressOf({ layout, known, problem }: LayoutColumn): { done: number; all: number } {
   if (problem !== null) return { done: 0, all: 0 };
-  const runs = runsOf(layout);
+  const runs = layoutRunIds(layout);
   return {
     done: runs.reduce((sum, run) => sum + (known[run]?.length ?? 0), 0),
     all: runs.length * LAYOUT_SEEDS.length,
   };
 }
 
-function poolOf(page: Page): Pool<LayoutJob, LayoutAnswer> {
+function poolOf(page: Page): Pool<LayoutJob, LayoutJobResult> {
   return new Pool(() => {
     const worker = page.startJobWorker();
     return { run: (job: LayoutJob) => worker.layoutJob(job), close: () => worker.close() };
   }, workersFor(navigator.hardwareConcurrency));
 }
 
-async function fetchRecorded(column: Column): Promise<void> {
+async function fetchRecorded(column: LayoutColumn): Promise<void> {
   if (column.preset !== null)
     column.known = (await RECORDED[`./recorded/${column.preset}.${column.load}.json`]?.()) ?? {};
 }
 
 /** Runs the columns that are not presets, seed by seed, so that every cell has a first value before any has a range. */
 async function play(
-  columns: readonly Column[],
-  pool: Pool<LayoutJob, LayoutAnswer>,
+  columns: readonly LayoutColumn[],
+  pool: Pool<LayoutJob, LayoutJobResult>,
   redraw: () => void,
 ): Promise<void> {
   for (const [i, seed] of LAYOUT_SEEDS.entries())
     for (const column of columns) {
       const { preset, layout, load, problem } = column;
       if (preset !== null || problem !== null) continue;
-      const runs = runsOf(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
+      const runs = layoutRunIds(layout).filter((run) => (column.known[run]?.length ?? 0) === i);
       const jobs = runs.map((run) => ({ layout, load, seed, run }));
       await pool.runJobs(jobs, (answer, index) => {
         if (answer.ok) add(column, runs[index] ?? '', answer.value.run);
@@ -109,6 +109,6 @@ async function play(
     }
 }
 
-function add(column: Column, id: string, run: LayoutRun): void {
+function add(column: LayoutColumn, id: string, run: LayoutRun): void {
   column.known = { ...column.known, [id]: [...(column.known[id] ?? []), run] };
 }

@@ -3,16 +3,16 @@ import { meetsConstraints } from '../../model/placement/labels.ts';
 import { citiesOf, storesWithCities } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { firstRules, labelled } from '../../scenario/document/placement.ts';
+import { initialPlacementRules, withZoneLabel } from '../../scenario/document/placement.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
-import { distanceWords } from '../strings/format.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './words.ts';
 
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
 const MARKS_MAX = 4;
 
-export type StoreMark = 'leads' | 'follows' | 'second';
+export type StoreIconKind = 'leads' | 'follows' | 'second';
 
 /** Draws a layout's cities as boxes around their zones, with an icon for each store. Zones in `lost` are hatched. */
 export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
@@ -28,7 +28,7 @@ export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: r
           <Fragment key={id}>
             {before !== undefined && (
               <small className="layouts-way" data-feed={isStandby || undefined}>
-                {distanceWords(roundTripUs(layout, before, zones[0] ?? before))}
+                {formatRoundTrip(roundTripUs(layout, before, zones[0] ?? before))}
               </small>
             )}
             <div className="layouts-city" data-lost={zones.every((zone) => lost.includes(zone)) || undefined}>
@@ -66,12 +66,12 @@ export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: r
  * Returns an icon for each store. A store counts as leading if a placement rule puts leaders on it or, without a leader rule, if it may
  * hold a voter.
  */
-function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreMark; n: number }[] {
-  const rules = firstRules(cluster)?.[0]?.rules;
+function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreIconKind; n: number }[] {
+  const rules = initialPlacementRules(cluster)?.[0]?.rules;
   const role = rules?.some((rule) => rule.role === 'leader') === true ? 'leader' : 'voter';
   const first = storesWithCities(cluster).map((store) => {
     const mayLead =
-      rules?.some((rule) => rule.role === role && meetsConstraints(labelled(store), rule.constraints)) ??
+      rules?.some((rule) => rule.role === role && meetsConstraints(withZoneLabel(store), rule.constraints)) ??
       true;
     return { az: store.az, mark: mayLead && store.learners !== true ? 'leads' : 'follows' } as const;
   });

@@ -3,11 +3,11 @@ import { Fragment, useEffect, useState } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
 import { LAYOUT_LOADS } from '../../model/layouts.ts';
 import { cellOf, worstOf } from '../../scenario/layouts/cells.ts';
-import type { Cell } from '../../scenario/layouts/cells.ts';
+import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { FAILURE_KINDS, failuresOf, zonesLost } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
-import { USUAL_REQUEST } from '../../scenario/layouts/presets.ts';
+import { DEFAULT_LAYOUTS_REQUEST } from '../../scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS } from '../../scenario/layouts/runs.ts';
 import { piecesOf } from '../narration/markup.ts';
 import { usePage } from '../state/context.ts';
@@ -19,13 +19,13 @@ import { CellButton } from './cell-button.tsx';
 import { CellDetail } from './cell-detail.tsx';
 import { ColumnHead } from './column-head.tsx';
 import { useColumns } from './columns.ts';
-import type { Column } from './columns.ts';
-import { PublishedDialog } from './published-dialog.tsx';
-import { AtRest, REST_ROWS, RestSummary, RestTitle } from './rest-rows.tsx';
-import { sentenceOf } from './sentence.ts';
-import { placeOf, titleOf } from './words.ts';
+import type { LayoutColumn } from './columns.ts';
+import { PublishedResultsDialog } from './published-dialog.tsx';
+import { BaselineMetrics, BASELINE_ROWS, BaselineSummary, BaselineRowTitle } from './rest-rows.tsx';
+import { comparisonSentence } from './sentence.ts';
+import { failurePlaceName, layoutTitle } from './words.ts';
 import './layouts.css';
-import { ownTimersOf } from '../../scenario/layouts/layout.ts';
+import { customTimersOf } from '../../scenario/layouts/layout.ts';
 
 /** The least window width for the full table. A narrower window shows one kind of failure at a time. */
 const TABLE_PX = 900;
@@ -33,7 +33,7 @@ const TABLE_PX = 900;
 /** The props shared by the wide table and the phone's paged list. */
 interface View {
   readonly request: LayoutsRequest;
-  readonly columns: readonly Column[];
+  readonly columns: readonly LayoutColumn[];
   /** The expanded cell, given by the index of its column and the id of its failure; null if none is expanded. */
   readonly opened: { readonly index: number; readonly id: string } | null;
   readonly open: (cell: View['opened']) => void;
@@ -42,7 +42,7 @@ interface View {
 /** Compares up to four cluster layouts side by side: without failures, and under every failure that each can have. */
 export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
   const page = usePage();
-  const request = given ?? USUAL_REQUEST;
+  const request = given ?? DEFAULT_LAYOUTS_REQUEST;
   const columns = useColumns(request);
   const [opened, open] = useState<View['opened']>(null);
   const [showsPublished, showPublished] = useState(false);
@@ -78,7 +78,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
       </HeaderBar>
       <main className="layouts" data-view="layouts" aria-label={say.header.layouts}>
         <p className="layouts-sentence chart-voice" data-caption="" aria-live="polite">
-          {piecesOf(sentenceOf(columns)).map((piece, i) =>
+          {piecesOf(comparisonSentence(columns)).map((piece, i) =>
             piece.marked ? <mark key={`${i}/${piece.words}`}>{piece.words}</mark> : piece.words,
           )}
         </p>
@@ -90,7 +90,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
             {words.modelled(
               failures,
               LAYOUT_SEEDS.length,
-              columns.some(({ layout }) => ownTimersOf(layout).length > 0),
+              columns.some(({ layout }) => customTimersOf(layout).length > 0),
             )}
             {' · '}
             <button type="button" className="layouts-published" onClick={() => showPublished(true)}>
@@ -100,7 +100,7 @@ export function LayoutsScreen({ request: given }: { request: LayoutsRequest | nu
           <span>{words.leftOut}</span>
         </footer>
       </main>
-      {showsPublished && <PublishedDialog onClose={() => showPublished(false)} />}
+      {showsPublished && <PublishedResultsDialog onClose={() => showPublished(false)} />}
     </>
   );
 }
@@ -109,7 +109,7 @@ function Table(view: View) {
   const { columns, request } = view;
   const [listed, list] = useState<FailureKind | null>(null);
   const words = say.layouts;
-  const each = (draw: (column: Column, index: number) => ReactNode) =>
+  const each = (draw: (column: LayoutColumn, index: number) => ReactNode) =>
     columns.map((column, index) => (
       <div key={keyOf(column, index)} data-column={index}>
         {draw(column, index)}
@@ -127,11 +127,11 @@ function Table(view: View) {
       {each((column, index) => (
         <ColumnHead {...{ column, index, request }} />
       ))}
-      {REST_ROWS.map((row) => (
+      {BASELINE_ROWS.map((row) => (
         <Fragment key={row}>
-          <RestTitle row={row} />
+          <BaselineRowTitle row={row} />
           {each((column) => (
-            <AtRest row={row} column={column} />
+            <BaselineMetrics row={row} column={column} />
           ))}
         </Fragment>
       ))}
@@ -192,13 +192,13 @@ function OneAtATime(view: View) {
               {...{ column, index, request }}
               lost={worst === undefined ? [] : zonesLost(worst.failure)}
             >
-              {kind !== null && column.problem === null && <RestSummary column={column} />}
+              {kind !== null && column.problem === null && <BaselineSummary column={column} />}
             </ColumnHead>
             {kind === null ? (
-              REST_ROWS.map((row) => (
+              BASELINE_ROWS.map((row) => (
                 <Fragment key={row}>
-                  <RestTitle row={row} />
-                  <AtRest row={row} column={column} />
+                  <BaselineRowTitle row={row} />
+                  <BaselineMetrics row={row} column={column} />
                 </Fragment>
               ))
             ) : (
@@ -212,9 +212,9 @@ function OneAtATime(view: View) {
   );
 }
 
-const keyOf = ({ layout }: Column, index: number): string => `${index} ${layout.id}`;
+const keyOf = ({ layout }: LayoutColumn, index: number): string => `${index} ${layout.id}`;
 
-function cellsOfKind({ layout, known }: Column, kind: FailureKind) {
+function cellsOfKind({ layout, known }: LayoutColumn, kind: FailureKind) {
   return failuresOf(layout).flatMap((failure) =>
     failure.kind === kind ? [{ failure, cell: cellOf(failure, known) }] : [],
   );
@@ -235,11 +235,11 @@ function Cells({
   const all = cellsOfKind(column, kind);
   if (all.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
   const known = all.flatMap(({ cell }) => cell ?? []);
-  const button = (cell: Cell) => {
+  const button = (cell: FailureCell) => {
     const { id } = cell.failure;
-    const place = placeOf(column.layout, cell.failure);
+    const place = failurePlaceName(column.layout, cell.failure);
     const isOpen = opened?.index === index && opened.id === id;
-    const name = `${titleOf(column)}, ${words.rows[kind]} ${place}`.trim();
+    const name = `${layoutTitle(column)}, ${words.rows[kind]} ${place}`.trim();
     return (
       <CellButton
         key={id}

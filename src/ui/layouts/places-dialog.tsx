@@ -2,10 +2,15 @@ import { useState } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { pairKey, placesOf, USUAL_ROUND_TRIP_US, withPlaces } from '../../scenario/layouts/places.ts';
+import {
+  pairKey,
+  cityMapOf,
+  DEFAULT_CITY_ROUND_TRIP_US,
+  withCityMap,
+} from '../../scenario/layouts/places.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { ModalDialog } from '../widgets/dialog.tsx';
 
 interface PlacesProps {
   readonly layout: ScenarioDoc;
@@ -14,8 +19,8 @@ interface PlacesProps {
 }
 
 /** A dialog that asks for the city of each zone, and for the round-trip times between the cities. */
-export function PlacesDialog({ layout, onDone, onClose }: PlacesProps) {
-  const [given] = useState(() => placesOf(layout));
+export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
+  const [given] = useState(() => cityMapOf(layout));
   const [cityOf, setCityOf] = useState(given.cityOf);
   const { places: words, city: nameOf } = say.layouts;
   const { azs } = layout.cluster;
@@ -24,11 +29,11 @@ export function PlacesDialog({ layout, onDone, onClose }: PlacesProps) {
   const submit = (form: FormData) => {
     const usOf = (key: string) => [key, Math.round(Number(form.get(key)) * US_PER_MS)] as const;
     onDone(
-      withPlaces(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(pairKey(...pair)))) }),
+      withCityMap(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(pairKey(...pair)))) }),
     );
   };
   return (
-    <Sheet title={words.title} intro={words.intro} onClose={onClose}>
+    <ModalDialog title={words.title} intro={words.intro} onClose={onClose}>
       <form className="layouts-places" action={submit}>
         {azs.map((zone) => (
           <label key={zone.id}>
@@ -59,7 +64,7 @@ export function PlacesDialog({ layout, onDone, onClose }: PlacesProps) {
               min={1}
               max={LIMITS.roundTripUs / US_PER_MS}
               step="any"
-              defaultValue={(given.roundTripsUs.get(pairKey(a, b)) ?? USUAL_ROUND_TRIP_US) / US_PER_MS}
+              defaultValue={(given.roundTripsUs.get(pairKey(a, b)) ?? DEFAULT_CITY_ROUND_TRIP_US) / US_PER_MS}
             />
           </label>
         ))}
@@ -67,6 +72,6 @@ export function PlacesDialog({ layout, onDone, onClose }: PlacesProps) {
           {say.layouts.tryEveryFailure}
         </button>
       </form>
-    </Sheet>
+    </ModalDialog>
   );
 }

@@ -6,22 +6,22 @@ import type { PublishedId } from '../../scenario/published/rows.ts';
 import { simulatedText } from '../../scenario/published/simulated.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { ModalDialog } from '../widgets/dialog.tsx';
 
 /**
  * Shows the table of published and simulated results from docs/validation.md. The page cannot link there, since it may be a single file or
  * offline.
  */
-export function PublishedDialog({ onClose }: { onClose: () => void }) {
+export function PublishedResultsDialog({ onClose }: { onClose: () => void }) {
   return (
-    <Sheet title={say.published.title} wide onClose={onClose}>
+    <ModalDialog title={say.published.title} wide onClose={onClose}>
       <p className="mb-3 text-xs text-ink-2">{say.published.intro}</p>
       <ul>
         {PUBLISHED_IDS.map((id) => (
           <Row key={id} id={id} />
         ))}
       </ul>
-    </Sheet>
+    </ModalDialog>
   );
 }
 

@@ -1,23 +1,29 @@
 import type { ReactNode } from 'react';
 import { US_PER_S } from '../../model/time.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
-import { atRestOf } from '../../scenario/layouts/cells.ts';
+import { healthyMetricsOf } from '../../scenario/layouts/cells.ts';
 import { copiesOf } from '../../scenario/layouts/layout.ts';
 import { STALENESS_US } from '../../scenario/layouts/runs.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { Column } from './columns.ts';
-import { cityName, msOf } from './words.ts';
+import type { LayoutColumn } from './columns.ts';
+import { cityName, formatLatencyMs } from './words.ts';
 
-export const REST_ROWS = ['write', 'read', 'cost'] as const;
+export const BASELINE_ROWS = ['write', 'read', 'cost'] as const;
 
-export function RestTitle({ row }: { row: (typeof REST_ROWS)[number] }) {
+export function BaselineRowTitle({ row }: { row: (typeof BASELINE_ROWS)[number] }) {
   const { rest } = say.layouts;
   return <h3>{row === 'read' ? rest.read(STALENESS_US / US_PER_S) : rest[row]}</h3>;
 }
 
 /** One row of a layout's metrics while nothing fails: write latency, read latency or cost. */
-export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; column: Column }) {
+export function BaselineMetrics({
+  row,
+  column,
+}: {
+  row: (typeof BASELINE_ROWS)[number];
+  column: LayoutColumn;
+}) {
   const words = say.layouts;
   const figures = column.problem === null ? FIGURES[row](column) : [];
   return (
@@ -33,7 +39,7 @@ export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; colum
 }
 
 /** A layout's number of copies and its write latency. Shown on a phone, where the metrics without failures are on another page. */
-export function RestSummary({ column }: { column: Column }) {
+export function BaselineSummary({ column }: { column: LayoutColumn }) {
   const [write] = FIGURES.write(column);
   return (
     <small className="layouts-summary">
@@ -46,26 +52,26 @@ export function RestSummary({ column }: { column: Column }) {
 
 type Figure = readonly [figure: ReactNode, meaning: string];
 
-const FIGURES: Readonly<Record<(typeof REST_ROWS)[number], (column: Column) => Figure[]>> = {
+const FIGURES: Readonly<Record<(typeof BASELINE_ROWS)[number], (column: LayoutColumn) => Figure[]>> = {
   // Write latency from the application's zone, and from the first zone of each other city.
   write: ({ layout, known }) => {
-    const { writeMs } = atRestOf(layout, known);
+    const { writeMs } = healthyMetricsOf(layout, known);
     const { clientAz } = layout.cluster;
     return citiesOf(layout)
       .sort((a, b) => Number(b.zones.includes(clientAz)) - Number(a.zones.includes(clientAz)))
       .flatMap(({ id, zones }, i): Figure[] => {
         const name = cityName(layout, id);
         const ms = writeMs[zones.includes(clientAz) ? clientAz : (zones[0] ?? '')];
-        return ms === undefined ? [] : [[msOf(ms), i === 0 ? say.layouts.from(name) : name]];
+        return ms === undefined ? [] : [[formatLatencyMs(ms), i === 0 ? say.layouts.from(name) : name]];
       });
   },
   read: ({ layout, known }) =>
-    Object.entries(atRestOf(layout, known).reads).map(([city, { leaderMs, staleMs }]) => [
-      `${msOf(leaderMs).replace(/\sms$/, staleMs === null ? '$&' : '')} · ${msOf(staleMs)}`,
+    Object.entries(healthyMetricsOf(layout, known).reads).map(([city, { leaderMs, staleMs }]) => [
+      `${formatLatencyMs(leaderMs).replace(/\sms$/, staleMs === null ? '$&' : '')} · ${formatLatencyMs(staleMs)}`,
       cityName(layout, city),
     ]),
   cost: ({ layout, known }) => {
-    const { crossZoneBytesPerWrite: zones, crossCityBytesPerWrite: cities } = atRestOf(layout, known);
+    const { crossZoneBytesPerWrite: zones, crossCityBytesPerWrite: cities } = healthyMetricsOf(layout, known);
     const words = say.layouts;
     return [
       [copiesOf(layout), words.copies],

@@ -1,13 +1,13 @@
-import { atRestOf, cellOf, SLOWER_RATIO, worstOf } from '../../scenario/layouts/cells.ts';
-import type { Cell } from '../../scenario/layouts/cells.ts';
+import { healthyMetricsOf, cellOf, SLOWER_RATIO, worstOf } from '../../scenario/layouts/cells.ts';
+import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { failuresOf } from '../../scenario/layouts/failures.ts';
 import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import { copiesOf } from '../../scenario/layouts/layout.ts';
-import { runsOf } from '../../scenario/layouts/runs.ts';
+import { layoutRunIds } from '../../scenario/layouts/runs.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
-import type { Column } from './columns.ts';
-import { msOf, titleOf } from './words.ts';
+import type { LayoutColumn } from './columns.ts';
+import { formatLatencyMs, layoutTitle } from './words.ts';
 
 /** The kinds of failure, from the largest to the smallest. */
 const BY_SIZE: readonly FailureKind[] = [
@@ -21,7 +21,7 @@ const BY_SIZE: readonly FailureKind[] = [
   'capture',
 ];
 
-export function cellsOf({ layout, known }: Column): Cell[] {
+export function cellsOf({ layout, known }: LayoutColumn): FailureCell[] {
   return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
 }
 
@@ -29,21 +29,23 @@ export function cellsOf({ layout, known }: Column): Cell[] {
  * Returns the comparison's headline: the largest failure that only some layouts survive without an operator, and what that costs in normal
  * operation. Uses the narration's markup.
  */
-export function sentenceOf(all: readonly Column[]): string {
+export function comparisonSentence(all: readonly LayoutColumn[]): string {
   const words = say.layouts.sentence;
   const columns = all.filter(({ problem }) => problem === null);
   const broken = columns.find(
     (column) =>
-      atRestOf(column.layout, column.known).violated.length > 0 ||
+      healthyMetricsOf(column.layout, column.known).violated.length > 0 ||
       cellsOf(column).some(({ violated }) => violated.length > 0),
   );
-  if (broken !== undefined) return words.violated(stressed(titleOf(broken)));
-  const waiting = columns.find(({ layout, known }) => runsOf(layout).some((run) => known[run] === undefined));
-  if (waiting !== undefined) return words.running(stressed(titleOf(waiting)));
+  if (broken !== undefined) return words.violated(stressed(layoutTitle(broken)));
+  const waiting = columns.find(({ layout, known }) =>
+    layoutRunIds(layout).some((run) => known[run] === undefined),
+  );
+  if (waiting !== undefined) return words.running(stressed(layoutTitle(waiting)));
   const mute = columns.find((column) => homeMs(column) === null);
-  if (mute !== undefined) return words.noWrites(stressed(titleOf(mute)));
+  if (mute !== undefined) return words.noWrites(stressed(layoutTitle(mute)));
   for (const kind of BY_SIZE) {
-    const needsPerson = (column: Column) => {
+    const needsPerson = (column: LayoutColumn) => {
       const worst = worstOf(cellsOf(column).filter(({ failure }) => failure.kind === kind));
       return worst && worst.remedy !== null;
     };
@@ -51,14 +53,14 @@ export function sentenceOf(all: readonly Column[]): string {
     const [best, other] = [fastestOf(over ?? []), fastestOf(not ?? [])];
     if (over !== undefined && best !== undefined && other !== undefined)
       return `${words.only(
-        over.map((column) => stressed(titleOf(column))),
+        over.map((column) => stressed(layoutTitle(column))),
         words.failures[kind],
       )} ${priceOf(best, other)}`;
   }
   return alike(columns);
 }
 
-function alike(columns: readonly Column[]): string {
+function alike(columns: readonly LayoutColumn[]): string {
   const words = say.layouts.sentence;
   const sorted = columns.toSorted((a, b) => (homeMs(a) ?? 0) - (homeMs(b) ?? 0));
   const [fast, slow] = [sorted[0], sorted.at(-1)];
@@ -66,31 +68,37 @@ function alike(columns: readonly Column[]): string {
   if (fast === slow) {
     const cells = cellsOf(fast);
     return words.alone(
-      stressed(titleOf(fast)),
+      stressed(layoutTitle(fast)),
       cells.filter(({ remedy }) => remedy === null).length,
       cells.length,
     );
   }
-  if (!isSlower(slow, fast)) return words.same(stressed(msOf(homeMs(fast))));
-  return words.differ(stressed(msOf(homeMs(slow))), titleOf(slow), msOf(homeMs(fast)), titleOf(fast));
+  if (!isSlower(slow, fast)) return words.same(stressed(formatLatencyMs(homeMs(fast))));
+  return words.differ(
+    stressed(formatLatencyMs(homeMs(slow))),
+    layoutTitle(slow),
+    formatLatencyMs(homeMs(fast)),
+    layoutTitle(fast),
+  );
 }
 
-function priceOf(best: Column, other: Column): string {
+function priceOf(best: LayoutColumn, other: LayoutColumn): string {
   const words = say.layouts.sentence;
-  if (isSlower(best, other)) return words.pays(stressed(msOf(homeMs(best))), msOf(homeMs(other)));
+  if (isSlower(best, other))
+    return words.pays(stressed(formatLatencyMs(homeMs(best))), formatLatencyMs(homeMs(other)));
   const [own, others] = [copiesOf(best.layout), copiesOf(other.layout)];
   return own > others ? words.copies(stressed(String(own)), others) : words.free;
 }
 
-function homeMs({ layout, known }: Column): number | null {
-  return atRestOf(layout, known).writeMs[layout.cluster.clientAz] ?? null;
+function homeMs({ layout, known }: LayoutColumn): number | null {
+  return healthyMetricsOf(layout, known).writeMs[layout.cluster.clientAz] ?? null;
 }
 
-function isSlower(a: Column, b: Column): boolean {
+function isSlower(a: LayoutColumn, b: LayoutColumn): boolean {
   return (homeMs(a) ?? 0) > SLOWER_RATIO * (homeMs(b) ?? 0);
 }
 
-function fastestOf(columns: readonly Column[]): Column | undefined {
+function fastestOf(columns: readonly LayoutColumn[]): LayoutColumn | undefined {
   return columns.toSorted((a, b) => (homeMs(a) ?? 0) - (homeMs(b) ?? 0))[0];
 }
 

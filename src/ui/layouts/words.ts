@@ -1,15 +1,15 @@
-import type { Range } from '../../model/layouts.ts';
+import type { SeedMinMax } from '../../model/layouts.ts';
 import { citiesOf } from '../../scenario/document/cities.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rangeOf } from '../../scenario/layouts/cells.ts';
-import type { Cell } from '../../scenario/layouts/cells.ts';
+import { minMaxOf } from '../../scenario/layouts/cells.ts';
+import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
-import { say, tellStory } from '../strings/index.ts';
-import type { Column } from './columns.ts';
+import { say, translateStory } from '../strings/index.ts';
+import type { LayoutColumn } from './columns.ts';
 
-export function titleOf({ preset, layout }: Pick<Column, 'preset' | 'layout'>): string {
-  return preset === null ? tellStory(layout.id, layout.title) || layout.id : say.layouts.presets[preset];
+export function layoutTitle({ preset, layout }: Pick<LayoutColumn, 'preset' | 'layout'>): string {
+  return preset === null ? translateStory(layout.id, layout.title) || layout.id : say.layouts.presets[preset];
 }
 
 function figure(value: number): string {
@@ -17,13 +17,13 @@ function figure(value: number): string {
 }
 
 /** Formats a range over seeds as `14–18 s`, or as `16 s` if the seeds agree. */
-export function spanOf({ min, max }: Range, unit: 's' | 'ms' | ''): string {
+export function formatMinMax({ min, max }: SeedMinMax, unit: 's' | 'ms' | ''): string {
   const ends = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
   return `${[...ends].join('–')}\u00a0${unit}`.trim();
 }
 
-export function msOf(ms: number | null): string {
-  return ms === null ? say.layouts.noAnswer : spanOf({ min: ms, max: ms }, 'ms');
+export function formatLatencyMs(ms: number | null): string {
+  return ms === null ? say.layouts.noAnswer : formatMinMax({ min: ms, max: ms }, 'ms');
 }
 
 /** Returns a city's display name. If no zone names this city, `id` is that of its first zone, and the zone's name is used. */
@@ -33,7 +33,7 @@ export function cityName({ cluster }: ScenarioDoc, id: string): string {
 }
 
 /** Formats where a failure happens, such as `A1` or `A – B`; '' for a failure without a place. */
-export function placeOf(layout: ScenarioDoc, { kind, places, zones }: LayoutFailure): string {
+export function failurePlaceName(layout: ScenarioDoc, { kind, places, zones }: LayoutFailure): string {
   const cities = citiesOf(layout);
   const isOfCities =
     kind === 'city' ||
@@ -41,7 +41,7 @@ export function placeOf(layout: ScenarioDoc, { kind, places, zones }: LayoutFail
   return places.map((id) => (isOfCities ? cityName(layout, id) : zoneNameIn(layout.cluster, id))).join(' – ');
 }
 
-export interface CellWords {
+export interface CellText {
   readonly tone: 'bad' | 'plain' | 'good';
   readonly head: string;
   /** The cell's second line is `note` followed by `cost`, which is emphasized. */
@@ -49,31 +49,36 @@ export interface CellWords {
   readonly cost: string;
 }
 
-export function cellWords(cell: Cell): CellWords {
+export function cellText(cell: FailureCell): CellText {
   const { cell: words } = say.layouts;
   const { violated, remedy, withoutServiceMs: stop, writeMsAfter, lostWrites } = cell;
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
   if (remedy !== null || stop === null) return lastingStopWords(cell);
   const hasStopped = stop.max > 0;
   const head = hasStopped
-    ? words.without(spanOf(stop, 's'))
+    ? words.without(formatMinMax(stop, 's'))
     : words[cell.slower === null ? 'goOn' : 'slower'];
   const tone = hasStopped || cell.slower !== null ? 'plain' : 'good';
   if ((lostWrites?.max ?? 1) > 0) return { tone: 'bad', head, note: lossWords(cell), cost: '' };
   if (writeMsAfter === null) return { tone: 'plain', head, note: '', cost: words.unanswered };
   if (cell.slower === 'most')
-    return { tone, head, note: words.takes(hasStopped), cost: spanOf(writeMsAfter, 'ms') };
+    return { tone, head, note: words.takes(hasStopped), cost: formatMinMax(writeMsAfter, 'ms') };
   if (cell.slower === 'some')
-    return { tone, head, note: words.someTake, cost: spanOf(cell.slowestMsAfter ?? writeMsAfter, 'ms') };
+    return {
+      tone,
+      head,
+      note: words.someTake,
+      cost: formatMinMax(cell.slowestMsAfter ?? writeMsAfter, 'ms'),
+    };
   if (cell.isStandbyStuck) return { tone, head, note: '', cost: words.behind };
   const peak =
     cell.failure.kind === 'capture'
-      ? rangeOf(cell.runs.map(({ standby }) => standby?.peakLagMs ?? null))
+      ? minMaxOf(cell.runs.map(({ standby }) => standby?.peakLagMs ?? null))
       : null;
   return {
     tone,
     head,
-    note: peak === null ? words.asBefore(hasStopped) : words.peak(spanOf(peak, 's')),
+    note: peak === null ? words.asBefore(hasStopped) : words.peak(formatMinMax(peak, 's')),
     cost: '',
   };
 }
@@ -82,7 +87,7 @@ export function cellWords(cell: Cell): CellWords {
  * Describes an outage that does not end by itself. A cut link that stops only some Regions and loses nothing gets a milder tone than lost
  * data.
  */
-function lastingStopWords(cell: Cell): CellWords {
+function lastingStopWords(cell: FailureCell): CellText {
   const { cell: words } = say.layouts;
   const { remedy, lostWrites, stoppedRegions, regions } = cell;
   const head = words.remedies[remedy ?? 'investigate'];
@@ -92,28 +97,28 @@ function lastingStopWords(cell: Cell): CellWords {
 }
 
 /** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. */
-export function shareOf({ stoppedRegions: stopped, regions }: Cell): string {
+export function stoppedRegionsText({ stoppedRegions: stopped, regions }: FailureCell): string {
   const { cell: words } = say.layouts;
   if (stopped.max === 0) return '';
-  return stopped.min === regions ? words.allRegions : words.someRegions(spanOf(stopped, ''), regions);
+  return stopped.min === regions ? words.allRegions : words.someRegions(formatMinMax(stopped, ''), regions);
 }
 
-function lossWords({ remedy, lostWrites, runs }: Cell): string {
+function lossWords({ remedy, lostWrites, runs }: FailureCell): string {
   const { cell: words } = say.layouts;
   if (remedy === 'start-over') return words.noCopy;
   if (lostWrites === null) return words.mayBeLost;
   if (lostWrites.max === 0) return remedy === 'mend-link' ? words.needsLink : words.nothingLost;
-  const lostMs = rangeOf(runs.map((run) => run.lostMs));
-  return words.lost(spanOf(lostWrites, ''), lostMs === null ? '' : spanOf(lostMs, 's'));
+  const lostMs = minMaxOf(runs.map((run) => run.lostMs));
+  return words.lost(formatMinMax(lostWrites, ''), lostMs === null ? '' : formatMinMax(lostMs, 's'));
 }
 
 /** Explains in a few sentences what happened in the run that represents a cell. */
-export function reasonOf(layout: ScenarioDoc, { failure, runs, remedy, lostWrites }: Cell): string {
+export function explainCell(layout: ScenarioDoc, { failure, runs, remedy, lostWrites }: FailureCell): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
   const run = runs.find((each) => each.remedy === remedy) ?? runs[0];
   const { leaderZones, pdZone, step } = run;
-  const back = rangeOf(runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])));
+  const back = minMaxOf(runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])));
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [
     words.from(name(failure.from)),
@@ -121,7 +126,9 @@ export function reasonOf(layout: ScenarioDoc, { failure, runs, remedy, lostWrite
     remedy === null && lostWrites?.max === 0 && words.byItself,
     remedy !== null && words.remedies[remedy],
     isStep &&
-      (step === null ? words.notPlayed : words.played(step.commands.join(', '), back && spanOf(back, 's'))),
+      (step === null
+        ? words.notPlayed
+        : words.played(step.commands.join(', '), back && formatMinMax(back, 's'))),
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

@@ -3,7 +3,7 @@ import { keepFocus } from '../base/keep-focus.ts';
 import { say } from '../strings/index.ts';
 import type { Navigation } from './use-navigation.ts';
 
-export function GoButton({ navigation: { label, go, isOver } }: { navigation: Navigation }) {
+export function ContinueButton({ navigation: { label, go, isOver } }: { navigation: Navigation }) {
   return (
     <button
       ref={keepFocus}

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { samePlain } from '../../base/same.ts';
-import { grown, overlaps, rect, type Rect } from '../base/geometry.ts';
+import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
 import { drawnRefs } from '../base/refs.ts';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 import { useUi } from '../state/context.ts';
 
 /** The gap in pixels between a highlighted element and the ring around it. */
@@ -16,7 +16,7 @@ const RING_PX = 5;
 const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
 
 /** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
-export function Pointer({ at }: { at: string | undefined }) {
+export function HighlightRings({ at }: { at: string | undefined }) {
   const anchor = useRef<HTMLSpanElement>(null);
   const refs = useUi(({ shown }) => (at === undefined ? [] : drawnRefs(at, shown)));
   const [rings, setRings] = useState<readonly Rect[]>([]);
@@ -63,7 +63,7 @@ export function Pointer({ at }: { at: string | undefined }) {
   return (
     <span ref={anchor} className="contents">
       {rings.map((ring, index) => (
-        <i key={index} className="lesson-ring" style={place(ring)} />
+        <i key={index} className="lesson-ring" style={rectStyle(ring)} />
       ))}
     </span>
   );
@@ -104,7 +104,7 @@ function layoutAround(element: Element): number[] {
  */
 function reveal(element: Element): void {
   for (const scroller of scrollersOf(element).filter((each) => each.matches('main *'))) {
-    const { y, h } = grown(boxOf(element), RING_PX);
+    const { y, h } = inflateRect(boxOf(element), RING_PX);
     const { top, bottom } = scroller.getBoundingClientRect();
     scroller.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
   }
@@ -123,12 +123,12 @@ function visibleBoxOf(element: Element): Rect {
 
 function boxOf(element: Element): Rect {
   const { x, y, width, height } = element.getBoundingClientRect();
-  return grown(rect(x, y, width, height), GAP_PX);
+  return inflateRect(rect(x, y, width, height), GAP_PX);
 }
 
 /** Adds a box to the highlight rings, merging rings that would touch into one. */
 function merged(rings: readonly Rect[], box: Rect): Rect[] {
-  const near = rings.find((ring) => overlaps(grown(ring, 2 * RING_PX), box));
+  const near = rings.find((ring) => overlaps(inflateRect(ring, 2 * RING_PX), box));
   if (near === undefined) return [...rings, box];
   const [x, y] = [Math.min(near.x, box.x), Math.min(near.y, box.y)];
   const both = rect(

@@ -2,7 +2,7 @@ import type { Question } from '../../scenario/library/lessons/questions.ts';
 import { usePage } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
 import { changeLesson, type Lesson } from '../state/lesson.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { say, translateStory } from '../strings/index.ts';
 
 interface Props {
   readonly lesson: Lesson;
@@ -10,7 +10,7 @@ interface Props {
 }
 
 /** The answer buttons of a lesson's question, shown instead of the slider. A guess plays on to the stop that reveals the answer. */
-export function Options({ lesson: { run, index, move, guess }, question }: Props) {
+export function AnswerOptions({ lesson: { run, index, move, guess }, question }: Props) {
   const { controller, store } = usePage();
   const pick = (id: string) => {
     // Move the focus to the Continue button first: the answer buttons are about to be disabled, and would lose it.
@@ -22,7 +22,7 @@ export function Options({ lesson: { run, index, move, guess }, question }: Props
     <fieldset aria-label={say.course.guess} className="lesson-options" disabled={move !== null}>
       {Object.entries(question.options).map(([id, [option]]) => (
         <button key={id} type="button" aria-pressed={id === guess} onClick={() => pick(id)}>
-          {tellStory(run.id, option)}
+          {translateStory(run.id, option)}
         </button>
       ))}
     </fieldset>
@@ -30,9 +30,9 @@ export function Options({ lesson: { run, index, move, guess }, question }: Props
 }
 
 /** Says whether the reader's guess was right. It replaces the answer buttons, so that the stop keeps its own sentence. */
-export function Verdict({ lesson: { run, guess }, question: { options, right } }: Props) {
-  const answer = tellStory(run.id, options[right]?.[0] ?? '');
-  const [chosen = '', reply] = options[guess ?? '']?.map((words) => tellStory(run.id, words)) ?? [];
+export function GuessFeedback({ lesson: { run, guess }, question: { options, right } }: Props) {
+  const answer = translateStory(run.id, options[right]?.[0] ?? '');
+  const [chosen = '', reply] = options[guess ?? '']?.map((words) => translateStory(run.id, words)) ?? [];
   return (
     <p role="alert" className="lesson-options" data-verdict={guess === right}>
       <b>{guess === right ? say.course.right(answer) : say.course.wrong(answer, chosen)}</b> {reply}

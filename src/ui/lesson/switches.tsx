@@ -5,12 +5,12 @@ import { isPressed, labelsOf, type Switch } from '../../scenario/library/lessons
 import { usePage, useUi } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
 import { isReadersTurn } from '../state/lesson.ts';
-import { canAct, pressSwitch } from '../state/your-turn.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { canPressSwitch, pressSwitch } from '../state/your-turn.ts';
+import { say, translateStory } from '../strings/index.ts';
 import './switches.css';
 
 /** The switches of a Your turn stop, shown instead of the slider. They use `aria-disabled`, since a disabled button loses the focus. */
-export function Switches({ switches, story }: { switches: readonly Switch[]; story: string }) {
+export function YourTurnSwitches({ switches, story }: { switches: readonly Switch[]; story: string }) {
   const page = usePage();
   const pressed = useUi(({ commands, shownAt }) =>
     switches.map((each) => isPressed(each, commands, shownAt)),
@@ -22,14 +22,14 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
   const pressing = useRef(Promise.resolve());
   const press = (each: Switch) => {
     pressing.current = pressing.current.then(async () =>
-      (await canAct(page, each)) ? pressSwitch(page.controller, each) : undefined,
+      (await canPressSwitch(page, each)) ? pressSwitch(page.controller, each) : undefined,
     );
   };
   return (
     <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn} aria-busy={isBusy}>
       {switches.map((each, index) => {
         const isOn = 'on' in each && pressed[index] === true;
-        const labels = labelsOf(each).map((label) => tellStory(story, label));
+        const labels = labelsOf(each).map((label) => translateStory(story, label));
         const [label, other] = isOn ? labels.toReversed() : labels;
         return (
           <button
@@ -76,7 +76,7 @@ function useAble(switches: readonly Switch[]) {
     const ask = () => {
       open++;
       setBusy(!page.store.getState().playing);
-      Promise.all(switches.map((each) => canAct(page, each))).then(take, page.crashed);
+      Promise.all(switches.map((each) => canPressSwitch(page, each))).then(take, page.crashed);
     };
     ask();
     return page.store.subscribe((state, before) => {

@@ -6,7 +6,7 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
 /** The lesson's slider. Its stops are evenly spaced, and a released drag snaps to the nearest stop. */
-export function Track({ lesson }: { lesson: Lesson }) {
+export function LessonSlider({ lesson }: { lesson: Lesson }) {
   const { controller, store } = usePage();
   const input = useRef<HTMLInputElement>(null);
   const isDragged = useRef(false);

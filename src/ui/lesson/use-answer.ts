@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import { samePlain } from '../../base/same.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { withFigures } from '../../scenario/library/lessons/answer.ts';
+import { fillPlaceholders } from '../../scenario/library/lessons/answer.ts';
 import { markCaption } from '../narration/markup.ts';
 import { rateAt } from '../narration/pace.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { toldStop, type Lesson } from '../state/lesson.ts';
+import { shownStop, type Lesson } from '../state/lesson.ts';
 import { paceOf } from '../state/story-pace.ts';
-import { answerIn } from '../state/your-turn.ts';
-import { tellStory } from '../strings/index.ts';
+import { currentAnswer } from '../state/your-turn.ts';
+import { translateStory } from '../strings/index.ts';
 
 /**
  * How long, in real time, a new state of a Your turn stop must last before its sentence is shown. The question waits longer, since it
@@ -22,7 +22,7 @@ type Told = ReturnType<typeof useTrueAnswer>;
  * Returns the sentence that replaces the question of a Your turn stop; null while the question is shown. An outdated answer gets the kind
  * `passed`: it fades, but keeps its space.
  */
-export function useAnswer(lesson: Lesson): Told {
+export function useYourTurnAnswer(lesson: Lesson): Told {
   const answer = useTrueAnswer(lesson);
   const { store } = usePage();
   const [told, setTold] = useState(answer);
@@ -41,10 +41,10 @@ export function useAnswer(lesson: Lesson): Told {
 
 function useTrueAnswer(lesson: Lesson) {
   return useUi((state) => {
-    const answer = answerIn(state);
+    const answer = currentAnswer(state);
     if (answer === null) return null;
     const { kind, points } = answer;
-    const sentence = tellStory(lesson.run.id, toldStop(lesson)?.answers?.sentences[kind] ?? '');
-    return { kind, points, words: markCaption(withFigures(sentence, answer), points) };
+    const sentence = translateStory(lesson.run.id, shownStop(lesson)?.answers?.sentences[kind] ?? '');
+    return { kind, points, words: markCaption(fillPlaceholders(sentence, answer), points) };
   });
 }

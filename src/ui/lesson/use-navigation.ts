@@ -1,15 +1,15 @@
 import { useEffect, useEffectEvent } from 'react';
-import { asLine } from '../base/server-name.ts';
-import { buttonWords } from '../state/command-words.ts';
+import { asDisplayLine } from '../base/server-name.ts';
+import { playButtonLabel } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
-import { askingStop, changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { questionStopIndex, changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { say, translateStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
 /** Where a lesson's buttons lead after its last stop and before its first. Without `onward`, the last button restarts the lesson. */
-export interface Neighbours {
+export interface AdjacentLessons {
   readonly onward?: { readonly label: string; readonly open: () => void };
   readonly openPrevious?: (() => void) | undefined;
 }
@@ -20,7 +20,7 @@ export type Navigation = ReturnType<typeof useNavigation>;
  * Returns the actions and the label of a lesson's Continue and Back buttons, and binds the arrow keys and a presenter's remote to the same
  * actions.
  */
-export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbours) {
+export function useNavigation(shown: Lesson, { onward, openPrevious }: AdjacentLessons) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
   const leave = (to: number, open: () => void) => {
@@ -34,7 +34,7 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
     if (!isOpen) onward?.open();
     // A second press of Continue, while the run still plays to a stop, jumps to that stop.
     else if (move !== null) void goToStop(controller, move.to);
-    else if (index === askingStop(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
+    else if (index === questionStopIndex(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
     else if (endsPath) {
       showEverything(store);
@@ -71,13 +71,13 @@ function isChanging({ move }: Lesson, isOpening: boolean): boolean {
 function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
   if (!lesson.isOpen) return last;
   // Before a stop's question, use the generic label: the stop's own label names an action that comes only after the question.
-  if (lesson.index === askingStop(lesson) && !lesson.isAsking) return say.lesson.go;
+  if (lesson.index === questionStopIndex(lesson) && !lesson.isAsking) return say.lesson.go;
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
-  if (button !== '') return tellStory(lesson.run.id, button);
+  if (button !== '') return translateStory(lesson.run.id, button);
   if (stop === undefined || next === undefined) return lesson.endsPath === true ? say.lesson.openPage : last;
   return lesson.isFromCaptions
-    ? asLine(withIds(buttonWords(lesson.run.commands, stop.at, next.at)))
+    ? asDisplayLine(withIds(playButtonLabel(lesson.run.commands, stop.at, next.at)))
     : say.lesson.go;
 }
 

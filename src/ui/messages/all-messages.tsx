@@ -6,7 +6,7 @@ import type { Size } from '../base/geometry.ts';
 import { storesById } from '../base/lookup.ts';
 import { messageOf, processOf } from '../base/refs.ts';
 import { tickMs } from '../strings/format.ts';
-import { refUnder } from '../widgets/listeners.ts';
+import { entityRefOfEvent } from '../widgets/listeners.ts';
 import { causalityOf } from './causality.ts';
 import { layoutSpaceTime } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
@@ -16,9 +16,9 @@ import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
-import { Layer, useSize } from '../widgets/layer.tsx';
+import { CanvasLayer, useSize } from '../widgets/layer.tsx';
 import { filterOf } from './shown.ts';
-import { ChainRow } from './spacetime-chain.tsx';
+import { CausalChainRow } from './spacetime-chain.tsx';
 import { HoverCard, LaneName } from './spacetime-labels.tsx';
 import type { Hover } from './spacetime-labels.tsx';
 import { useDiagramInput } from './use-diagram-input.ts';
@@ -143,10 +143,10 @@ export function AllMessages({ note, isBehind, children }: Props) {
       aria-busy={isBehind}
     >
       <MessagesHeader note={note}>{children}</MessagesHeader>
-      <ActionsMenu targetAt={(event) => messageAt(event) ?? refUnder(event)}>
+      <ActionsMenu targetAt={(event) => messageAt(event) ?? entityRefOfEvent(event)}>
         <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
           <div className="relative" style={{ width: canvas.w, height: canvas.h }}>
-            <Layer size={canvas} paint={paint} depends={depends} className="absolute inset-0" />
+            <CanvasLayer size={canvas} paint={paint} depends={depends} className="absolute inset-0" />
             <button
               type="button"
               data-diagram=""
@@ -178,7 +178,7 @@ export function AllMessages({ note, isBehind, children }: Props) {
         </div>
       </ActionsMenu>
       {piece !== null && causality !== null && (
-        <ChainRow piece={piece} causality={causality} choose={visit} />
+        <CausalChainRow piece={piece} causality={causality} choose={visit} />
       )}
     </section>
   );

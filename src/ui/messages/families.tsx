@@ -3,7 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { FlightFamily } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import type { CardPlace } from '../widgets/card-button.tsx';
+import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/layer.tsx';
 
@@ -47,7 +47,7 @@ const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily
 });
 
 /** A card that lists the families of messages, with their colours and counts in flight. A click hides or shows a family. */
-export function FamiliesCard(place: CardPlace) {
+export function MessageFamiliesCard(place: CardAnchorProps) {
   const { store, controller } = usePage();
   const showsPd = useUi((state) => state.diagram.showsPd);
   const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));

@@ -1,12 +1,12 @@
 import type { MessageContent } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import { messagesEn } from '../strings/en/messages.ts';
-import { lateWords, say } from '../strings/index.ts';
+import { lazyStrings, say } from '../strings/index.ts';
 
-export const words = () => lateWords('messages', messagesEn);
+export const messageStrings = () => lazyStrings('messages', messagesEn);
 
 /** Turns a message or timer kind into a plain label: `etcd.keep-alive-response` becomes "keep alive reply". */
 function plain(kind: string): string {
@@ -18,13 +18,13 @@ function plain(kind: string): string {
 
 /** Returns a plain-language label for a message's content. The flow and the diagram of all messages use the same labels. */
 export function labelOf({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
-  const { labels, subjects, comma } = words();
-  const about = of.map((each) => subjects[each] ?? plain(withStageNames(each))).join(comma);
+  const { labels, subjects, comma } = messageStrings();
+  const about = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);
   return labels[what]?.replace('{}', () => about) ?? plain(what);
 }
 
 export function timerName(kind: string): string {
-  const { timers } = words();
+  const { timers } = messageStrings();
   return timers[kind] ?? timers[kind.replace(/^\w+\./, '')] ?? plain(kind);
 }
 
@@ -43,12 +43,12 @@ export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[
   // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
   const facts = (isTs: boolean) =>
     content.facts.flatMap(([name, value]) =>
-      (name === 'ts') === isTs ? `${words().facts[name]} ${value}` : [],
+      (name === 'ts') === isTs ? `${messageStrings().facts[name]} ${value}` : [],
     );
   return [
     [content.name, ...facts(false)].join(' · '),
     ...facts(true),
-    withStageNames(`${from} → ${to}`),
+    withDisplayNames(`${from} → ${to}`),
     `${formatMoment(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
   ];
 }

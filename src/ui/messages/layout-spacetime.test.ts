@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessRow } from '../../model/frame.ts';
 import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
-import { arrowAt, layoutSpaceTime, roundMoments } from './layout-spacetime.ts';
+import { arrowAt, layoutSpaceTime, roundTickTimes } from './layout-spacetime.ts';
 
 const row = (
   id: string,
@@ -119,6 +119,6 @@ describe('layoutSpaceTime', () => {
   });
 
   it('chooses round moments for the axis', () => {
-    expect(roundMoments(1_234, 5_678, 5)).toEqual([2_000, 3_000, 4_000, 5_000]);
+    expect(roundTickTimes(1_234, 5_678, 5)).toEqual([2_000, 3_000, 4_000, 5_000]);
   });
 });

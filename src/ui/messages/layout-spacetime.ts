@@ -7,9 +7,9 @@ import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import type { MessageFilter } from './shown.ts';
-import { isOfPd, messagesIn } from './shown.ts';
+import { isPdOrEtcd, messagesIn } from './shown.ts';
 
-export interface Lane {
+export interface ProcessLane {
   readonly row: ProcessRow;
   /** The processes that share this lane: all of PD's members unless the messages between them are shown, and otherwise a single process. */
   readonly members: readonly ProcessId[];
@@ -24,14 +24,14 @@ export interface Arrow {
   readonly cutLeft: boolean;
 }
 
-export interface NoteMark {
+export interface EventMark {
   readonly note: SpaceTimeNote;
   readonly at: Point;
   readonly major: boolean;
 }
 
 /** A bar on a process's lane: a period in a Raft role other than follower or, if `role` is null, a disk write that a message waited for. */
-export interface Bar {
+export interface LaneBar {
   readonly role: { readonly name: RaftRole; readonly term: number } | null;
   readonly left: number;
   readonly right: number;
@@ -39,11 +39,11 @@ export interface Bar {
 }
 
 export interface SpaceTimeLayout {
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly ProcessLane[];
   readonly arrows: readonly Arrow[];
-  readonly notes: readonly NoteMark[];
+  readonly notes: readonly EventMark[];
   /** The roles and disk waits of one Region's replicas. Empty unless the diagram is filtered to a Region. */
-  readonly bars: readonly Bar[];
+  readonly bars: readonly LaneBar[];
   /** The ticks of the time axis with their x coordinates, in ascending order. */
   readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
   readonly left: number;
@@ -62,7 +62,7 @@ const LANE_MAX = 64;
 const RIGHT = 16;
 
 /** True for the kinds of event that are turning points of a run. The diagram draws them larger, and labels them if there is room. */
-export function isMajor(kind: string): boolean {
+export function isMajorEvent(kind: string): boolean {
   return (
     kind === 'raft.role-changed' ||
     kind === 'owner.elected' ||
@@ -108,7 +108,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   ]);
   const ordered = laneOrder(input.processes).filter(({ id }) => !filter.hidden.includes(id));
   const membersOf = ({ id, kind, cluster }: ProcessRow) =>
-    !filter.showsPd && isOfPd(id)
+    !filter.showsPd && isPdOrEtcd(id)
       ? ordered.filter((row) => row.kind === kind && row.cluster === cluster).map((row) => row.id)
       : [id];
   const rows = ordered.filter(
@@ -119,7 +119,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   if (TOP + LANE_MIN * (rows.findLastIndex(isStore) + 1) > input.height)
     rows.sort((a, b) => isStore(b) - isStore(a));
   const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
-  const lanes = rows.map((row, index): Lane => ({
+  const lanes = rows.map((row, index): ProcessLane => ({
     row,
     members: membersOf(row),
     y: TOP + pitch * (index + 0.5),
@@ -158,7 +158,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       .map((note) => ({
         note,
         at: { x: scale.x(note.at), y: yOf.get(note.process) ?? 0 },
-        major: isMajor(note.event.kind),
+        major: isMajorEvent(note.event.kind),
       })),
     ticks: scale.ticks,
     left: LABEL_W,
@@ -209,11 +209,11 @@ interface Scale {
 function scaleOf({ from, to }: SpaceTime, left: number, right: number): Scale {
   const span = Math.max(1, to - from);
   const x = (at: SimTime) => left + ((at - from) / span) * (right - left);
-  return { x, ticks: roundMoments(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
+  return { x, ticks: roundTickTimes(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
 }
 
 /** Returns about `count` round times between `from` and `to`, for the ticks of an axis. */
-export function roundMoments(from: SimTime, to: SimTime, count: number): SimTime[] {
+export function roundTickTimes(from: SimTime, to: SimTime, count: number): SimTime[] {
   const rough = (to - from) / Math.max(1, count);
   const decade = STEPS.find((step) => step >= rough) ?? 60_000_000;
   const first = Math.ceil(from / decade) * decade;
@@ -241,8 +241,8 @@ export function arrowAt(layout: SpaceTimeLayout, point: Point): Arrow | null {
   return best;
 }
 
-export function noteAt(layout: SpaceTimeLayout, point: Point): NoteMark | null {
-  let best: NoteMark | null = null;
+export function eventMarkAt(layout: SpaceTimeLayout, point: Point): EventMark | null {
+  let best: EventMark | null = null;
   let least = 8;
   for (const mark of layout.notes) {
     const distance = Math.hypot(mark.at.x - point.x, mark.at.y - point.y) - (mark.major ? 2 : 0);

@@ -7,9 +7,9 @@ import { SPANS_US } from '../state/diagram.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { Narrowing } from '../widgets/narrowing.tsx';
+import { SelectionFilterChips } from '../widgets/narrowing.tsx';
 import { RangeChip } from '../widgets/range-chip.tsx';
-import { FamiliesCard } from './families.tsx';
+import { MessageFamiliesCard } from './families.tsx';
 import { stepMessage } from './shown.ts';
 
 /** The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint. */
@@ -41,7 +41,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
   return (
     <header className="tool-head flow-head">
       {children}
-      <Narrowing all={children === undefined ? words.all : say.log.wholeCluster} />
+      <SelectionFilterChips all={children === undefined ? words.all : say.log.wholeCluster} />
       <span className="story-joined">
         <button
           type="button"
@@ -76,7 +76,7 @@ export function MessagesHeader({ note, children }: { note: string | null; childr
       <CardButton
         open={isChoosing}
         setOpen={setChoosing}
-        card={(place) => <FamiliesCard {...place} />}
+        card={(place) => <MessageFamiliesCard {...place} />}
         className="btn min-h-[25px]"
       >
         {words.kinds}

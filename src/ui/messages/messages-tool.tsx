@@ -5,7 +5,7 @@ import { Switch } from '../widgets/switch.tsx';
 import { AllMessages } from './all-messages.tsx';
 import { FlowView } from './flow/flow-view.tsx';
 import { useFlow } from './flow/use-flow.ts';
-import { words } from './labels.ts';
+import { messageStrings } from './labels.ts';
 
 /** The dock's Messages tool: a sequence diagram of the last action's messages, or a diagram of all messages around the playhead. */
 export function MessagesTool() {
@@ -30,12 +30,15 @@ export function MessagesTool() {
     );
   if (state.is !== 'drawn' || !hasChoice)
     return (
-      <AllMessages isBehind={state.isBehind} note={state.is === 'too-little' ? words().flow.none : null} />
+      <AllMessages
+        isBehind={state.isBehind}
+        note={state.is === 'too-little' ? messageStrings().flow.none : null}
+      />
     );
   const choice = (
     <Switch
       className="chips"
-      label={words().flow.shows}
+      label={messageStrings().flow.shows}
       chosen={showsAll ? 'all' : 'flow'}
       onChoose={choose}
       choices={[

@@ -1,12 +1,12 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { regionOf } from '../base/refs.ts';
 import { cssFont, textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
-import { kindOf } from '../state/exchanges.ts';
+import { messageKindOf } from '../state/exchanges.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Causality } from './causality.ts';
 import type { Brush } from '../base/canvas.ts';
@@ -14,8 +14,8 @@ import { roundRect, strokeRound } from '../base/canvas.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { familyColour } from './families.tsx';
-import type { Arrow, Bar, NoteMark, SpaceTimeLayout } from './layout-spacetime.ts';
-import { say, tellEvent } from '../strings/index.ts';
+import type { Arrow, LaneBar, EventMark, SpaceTimeLayout } from './layout-spacetime.ts';
+import { say, eventLogText } from '../strings/index.ts';
 import { BAR_H } from './layout-spacetime.ts';
 import { messageName } from './shown.ts';
 
@@ -90,7 +90,7 @@ export function paintSpaceTime(
 /** Returns a message's colour by its family. Raft messages are coloured as on the stage: votes magenta, appends blue, and heartbeats grey. */
 function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string {
   if (family !== 'raft') return familyColour(family, colours);
-  return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kindOf(label)];
+  return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[messageKindOf(label)];
 }
 
 /** Draws text at the first of `places` that overlaps nothing in `taken`. Draws nothing if no place is free. */
@@ -127,12 +127,12 @@ function tracksOf({ from, to }: Arrow): Rect[] {
   );
 }
 
-function boxOf({ role, left, right, y }: Bar): Rect {
+function boxOf({ role, left, right, y }: LaneBar): Rect {
   const h = role === null ? 6 : BAR_H;
   return rect(left, y - h / 2, Math.max(2, right - left), h);
 }
 
-function paintBar(ctx: Brush, bar: Bar, colours: Palette, taken: Rect[]): void {
+function paintBar(ctx: Brush, bar: LaneBar, colours: Palette, taken: Rect[]): void {
   const { role, left, y } = bar;
   const box = boxOf(bar);
   const { w } = box;
@@ -341,13 +341,13 @@ function paintNotes(
       [x + 7, x - 7 - w]
         .filter((left) => left > layout.left && left + w < layout.right + 10)
         .map((left) => ({ x: left, y: y - 11 }));
-    writeWhereFree(ctx, withStageNames(tellEvent(mark.note.event)), FONTS.note, places, taken);
+    writeWhereFree(ctx, withDisplayNames(eventLogText(mark.note.event)), FONTS.note, places, taken);
   }
 }
 
 function paintNote(
   ctx: Brush,
-  { note, at, major }: NoteMark,
+  { note, at, major }: EventMark,
   options: SpaceTimeOptions,
   colours: Palette,
 ): void {

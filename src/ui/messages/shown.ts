@@ -4,7 +4,7 @@ import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
-import { narrowedTo } from '../state/tools.ts';
+import { activeFilterRef } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { labelOf } from './labels.ts';
 
@@ -19,14 +19,14 @@ export interface MessageFilter {
 }
 
 /** True if the process is a member of PD, or of a separate etcd cluster. */
-export function isOfPd(process: ProcessId): boolean {
+export function isPdOrEtcd(process: ProcessId): boolean {
   return /^(r-)?(pd|etcd)-/.test(process);
 }
 
 export function filterOf(
   state: Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'diagram' | 'familiesOff'>,
 ): MessageFilter {
-  const ref = narrowedTo(state);
+  const ref = activeFilterRef(state);
   const process = processOf(ref, state.shown);
   return {
     region: regionOf(ref),
@@ -34,7 +34,7 @@ export function filterOf(
     hidden: state.diagram.hidden,
     familiesOff: state.familiesOff,
     // Selecting a member of PD also shows the messages between PD's members.
-    showsPd: state.diagram.showsPd || isOfPd(process ?? ''),
+    showsPd: state.diagram.showsPd || isPdOrEtcd(process ?? ''),
   };
 }
 
@@ -45,7 +45,7 @@ export function messagesIn(
   return [...piece.items.flatMap(({ message }) => message ?? []), ...piece.pending].filter(
     ({ from, to, family, region: about }) =>
       !familiesOff.includes(family) &&
-      (showsPd || !isOfPd(from) || !isOfPd(to)) &&
+      (showsPd || !isPdOrEtcd(from) || !isPdOrEtcd(to)) &&
       !hidden.includes(from) &&
       !hidden.includes(to) &&
       (region === null || about === region) &&

@@ -1,11 +1,11 @@
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
 import { say } from '../strings/index.ts';
 import type { Causality } from './causality.ts';
 import { messageName } from './shown.ts';
 
 /** The chain of causes from the root to the selected message. Each message in the chain is a button that goes to that message. */
-export function ChainRow({
+export function CausalChainRow({
   piece,
   causality,
   choose,
@@ -23,7 +23,7 @@ export function ChainRow({
     const words =
       message === null
         ? work
-        : withStageNames(say.spacetime.message(messageName(message), message.from, message.to));
+        : withDisplayNames(say.spacetime.message(messageName(message), message.from, message.to));
     return { seq, words, isMessage: message !== null };
   });
   return (
@@ -60,5 +60,5 @@ export function ChainRow({
 function workWords(item: SpaceTimeItem): string {
   if (item.type === 'message') return '';
   const kind = say.spacetime.work[item.type];
-  return [withStageNames(item.process), kind, item.label].filter((part) => part !== '').join(' · ');
+  return [withDisplayNames(item.process), kind, item.label].filter((part) => part !== '').join(' · ');
 }

@@ -1,6 +1,6 @@
 import type { RefObject } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
 import { formatMoment } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
@@ -8,10 +8,10 @@ import { bytes } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import type { Causality } from './causality.ts';
 import type { Point } from '../base/geometry.ts';
-import { arrowAt, noteAt } from './layout-spacetime.ts';
+import { arrowAt, eventMarkAt } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { usePage } from '../state/context.ts';
-import { tellEvent } from '../strings/index.ts';
+import { eventLogText } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { cardLines } from './labels.ts';
@@ -86,11 +86,11 @@ function isDiagram(target: EventTarget | null): boolean {
 }
 
 function under(layout: SpaceTimeLayout, point: Point): Hover | null {
-  const mark = noteAt(layout, point);
+  const mark = eventMarkAt(layout, point);
   if (mark !== null)
     return {
       point,
-      title: withStageNames(tellEvent(mark.note.event)),
+      title: withDisplayNames(eventLogText(mark.note.event)),
       lines: [formatMoment(mark.note.at), serverName(mark.note.process)],
       seq: -1,
     };

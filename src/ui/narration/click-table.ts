@@ -1,9 +1,9 @@
-import type { ExperimentState, Figures } from '../../model/experiment.ts';
+import type { ExperimentState, ExperimentFigures } from '../../model/experiment.ts';
 import type { FigureId } from '../../model/figure-table.ts';
-import { tenths } from '../strings/format.ts';
+import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { effectOn } from './effect.ts';
-import { figureWords } from './figure-words.ts';
+import { formatFigure } from './figure-words.ts';
 
 /**
  * A write that takes more than this many times the other run's slowest write counts as a real stall, even before further pairs of runs
@@ -33,7 +33,7 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   const hasWaits = a.waitedWrites + b.waitedWrites > 0;
   const hasFailures = a.failedWrites + b.failedWrites > 0;
   const row = (name: string, id: FigureId, direction: number): ClickRow => {
-    const cells = [figureWords(id, a[id]), figureWords(id, b[id])] as const;
+    const cells = [formatFigure(id, a[id]), formatFigure(id, b[id])] as const;
     return { id, name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
   };
   const direction =
@@ -53,7 +53,7 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];
 }
 
-function stallsAlone(own: Figures, other: Figures): boolean {
+function stallsAlone(own: ExperimentFigures, other: ExperimentFigures): boolean {
   return (
     own.waitedWrites > 0 && (own.slowestWriteMs ?? 0) > STALL_FACTOR * (other.slowestWriteMs ?? Infinity)
   );
@@ -61,7 +61,7 @@ function stallsAlone(own: Figures, other: Figures): boolean {
 
 function lagRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
   const effect = effectOn(experiment, 'lag', changefeed) ?? effectOn(experiment, 'lag');
-  const worstOf = ({ lags }: Figures) =>
+  const worstOf = ({ lags }: ExperimentFigures) =>
     lags.find(({ id }) => id === (effect?.subject ?? changefeed))?.worstUs;
   const [a, b] = [worstOf(experiment.latest.with), worstOf(experiment.latest.without)];
   if (a === undefined) return [];
@@ -69,7 +69,7 @@ function lagRows(experiment: ExperimentState, changefeed: string | null): ClickR
     {
       name: say.story.table.worstLag,
       lagOf: effect?.subject ?? changefeed,
-      cells: [tenths(a), b === undefined ? '–' : tenths(b)],
+      cells: [secondsWithTenths(a), b === undefined ? '–' : secondsWithTenths(b)],
       isLit: effect !== undefined,
     },
   ];

@@ -3,12 +3,12 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { wayBackOf } from '../base/playable.ts';
+import { rewindTargetOf } from '../base/playable.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { banksOf } from '../subjects/banks.ts';
-import { freeName } from './txn-verbs.ts';
-import { cannot, goingBack, type Verb } from './verbs.ts';
+import { unusedTxnName } from './txn-verbs.ts';
+import { disabledVerb, rewindingVerb, type Verb } from './verbs.ts';
 
 /** The client that sends typed operations. */
 export const CLIENT_REF = refTo.process('client-1');
@@ -40,16 +40,16 @@ export function clientVerb(
 ): Verb {
   const [bank] = banksOf(scenario);
   const id = bank === undefined ? 'write-key' : 'transfer';
-  const wayBack = wayBackOf(frame);
-  if (wayBack !== null) return goingBack(id, wayBack);
+  const wayBack = rewindTargetOf(frame);
+  if (wayBack !== null) return rewindingVerb(id, wayBack);
   if (!frame.processes.some((each) => refTo.process(each.id) === CLIENT_REF && each.health === 'up'))
-    return cannot(id, say.txn.why.noClient);
+    return disabledVerb(id, say.txn.why.noClient);
   if (bank === undefined) {
     const key = keyIn(region);
     const value = `v${commands.filter((each) => each.do === 'put' && each.key === key).length + 1}`;
     return { id, action: { do: 'put', key, value }, target: key, about: [] };
   }
-  const txn = freeName('mine', commands);
+  const txn = unusedTxnName('mine', commands);
   const [account, to] = [bank.first, bank.first + bank.count - 1];
   return {
     id,

@@ -1,13 +1,13 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rowOf } from '../../scenario/library/catalogue.ts';
+import { storyRowOf } from '../../scenario/library/catalogue.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import { keyReadIn } from '../subjects/for-story.ts';
-import { CLIENT_KINDS, MERGE_KINDS } from '../subjects/kinds.ts';
-import { recordsOf } from '../subjects/subject.ts';
-import type { Ask } from '../subjects/subject.ts';
+import { lastReadKeyOf } from '../subjects/for-story.ts';
+import { CLIENT_TRACE_KINDS, MERGE_TRACE_KINDS } from '../subjects/kinds.ts';
+import { fetchRecords } from '../subjects/subject.ts';
+import type { TraceFetcher } from '../subjects/subject.ts';
 
 /** Sentences about the reads, merges and elections of a story about Regions or PD. The name of a check does not convey those results. */
 
@@ -17,17 +17,21 @@ export interface ClusterResult {
   readonly elections: string | null;
 }
 
-export async function clusterResult(scenario: ScenarioDoc, frame: Frame, ask: Ask): Promise<ClusterResult> {
-  const records = (kinds: readonly TraceKind[]) => recordsOf(ask, frame.at, kinds, null);
-  const topic = rowOf(scenario.id)?.topic;
+export async function clusterResult(
+  scenario: ScenarioDoc,
+  frame: Frame,
+  ask: TraceFetcher,
+): Promise<ClusterResult> {
+  const records = (kinds: readonly TraceKind[]) => fetchRecords(ask, frame.at, kinds, null);
+  const topic = storyRowOf(scenario.id)?.topic;
   if (topic !== 'regions') {
     const elections = topic === 'timestamps' ? pdWords(await records(['pd.elected'])) : null;
     return { read: null, merges: null, elections };
   }
-  const key = keyReadIn(scenario);
+  const key = lastReadKeyOf(scenario);
   return {
-    read: key === null ? null : readWords(key, await records(CLIENT_KINDS)),
-    merges: mergeWords(await records(MERGE_KINDS)),
+    read: key === null ? null : readWords(key, await records(CLIENT_TRACE_KINDS)),
+    merges: mergeWords(await records(MERGE_TRACE_KINDS)),
     elections: electionWords(await records(['raft.role-changed']), frame),
   };
 }
@@ -57,7 +61,7 @@ function unpadded(value: string | null): string | null {
  * index.
  */
 function mergeWords(records: readonly TraceRecord[]): string | null {
-  const [committed, rolledBack] = MERGE_KINDS.map(
+  const [committed, rolledBack] = MERGE_TRACE_KINDS.map(
     (kind) =>
       new Set(
         records.flatMap(({ event }) =>

@@ -1,28 +1,28 @@
 import { rootsOf } from '../../model/cause.ts';
 import { greatestFirst } from '../../model/cost.ts';
-import type { Cost } from '../../model/cost.ts';
+import type { Disruption } from '../../model/cost.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { isOfReader } from '../../model/outcome.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { isReaderEffect } from '../../model/outcome.ts';
+import { describeCause } from '../base/cause-words.ts';
 import { isWorse } from './effect.ts';
-import type { Decided } from './effect.ts';
+import type { DecidedExperiment } from './effect.ts';
 
 const CAUSES_MAX = 2;
 
 /** Describes the causes of the waits and the lag that an experiment has found, as far as they are known. */
-export function causesOf({ effects, costs }: Decided, frame: Frame): string[] {
+export function effectCauseTexts({ effects, costs }: DecidedExperiment, frame: Frame): string[] {
   const greatest = effects
     .filter(isWorse)
     .flatMap((effect) => greatestFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // The main causes of all metrics are ranked before any secondary cause.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  const told = ranked.map((cause) => rootsOf(cause).map((says) => tellOnStage(says, frame)));
+  const told = ranked.map((cause) => rootsOf(cause).map((says) => describeCause(says, frame)));
   return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));
 }
 
-function isBehind({ of, id, peak }: Cost, effect: Effect): boolean {
+function isBehind({ of, id, peak }: Disruption, effect: Effect): boolean {
   if (effect.figure === 'lag') return peak !== null && id === effect.subject;
-  if (isOfReader(effect)) return of === 'reader' && id === effect.subject;
+  if (isReaderEffect(effect)) return of === 'reader' && id === effect.subject;
   return of === 'writes' && (effect.figure === 'withoutService' || effect.figure === 'failedWrites');
 }

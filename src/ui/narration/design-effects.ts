@@ -1,8 +1,8 @@
 import type { Action } from '../../model/command.ts';
-import type { Figures, Pair } from '../../model/experiment.ts';
+import type { ExperimentFigures, PairComparison } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
-import { TRAFFIC_SHARE } from '../../model/outcome.ts';
+import { TRAFFIC_CHANGE_MIN } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { bytes } from '../strings/format.ts';
@@ -18,10 +18,10 @@ const STEADY_SHARE = 0.05;
  * Describes what a click did to the design's main metric, for the start of the closing sentence; null if there is nothing to say about that
  * metric.
  */
-export function designEffectWords(
+export function designEffectText(
   design: DesignId | null,
   effects: readonly Effect[],
-  pair: Pair,
+  pair: PairComparison,
   frame: Frame,
 ): string | null {
   if (effects.some(({ figure, a, b }) => figure === 'viewsRestarted' && b > a))
@@ -39,7 +39,7 @@ function nameOf({ id, params }: StreamRow, { streams }: Frame): string {
   return isUnique ? say.designs.sides[params.scope].inSentence : say.designs.cluster(id);
 }
 
-function restartWords(pair: Pair, frame: Frame): string {
+function restartWords(pair: PairComparison, frame: Frame): string {
   const counts = frame.streams.map((stream) => ({
     name: nameOf(stream, frame),
     count: restartedIn(pair.with, stream.id),
@@ -51,18 +51,22 @@ function restartWords(pair: Pair, frame: Frame): string {
  * Describes the view restarts after a failed actor, which are known long before the experiment closes. Null until every affected cluster
  * has had a restart.
  */
-export function restartedWords(told: Action, pair: Pair | undefined, frame: Frame): string | null {
+export function viewRestartsText(
+  told: Action,
+  pair: PairComparison | undefined,
+  frame: Frame,
+): string | null {
   if (told.do !== 'failActor' || pair === undefined) return null;
   const hit = frame.streams.filter(({ id }) => id === (told.stream ?? id));
   const haveRestarted = hit.every(({ id }) => restartedIn(pair.with, id) > restartedIn(pair.without, id));
   return haveRestarted ? restartWords(pair, frame) : null;
 }
 
-function restartedIn({ restarts }: Figures, stream: string): number {
+function restartedIn({ restarts }: ExperimentFigures, stream: string): number {
   return restarts.find(({ id }) => id === stream)?.views ?? 0;
 }
 
-function trafficWords(effects: readonly Effect[], { with: own, without }: Pair): string | null {
+function trafficWords(effects: readonly Effect[], { with: own, without }: PairComparison): string | null {
   const words = say.designs.effects;
   const effect = effects.find(({ figure }) => figure === 'crossZoneBytes');
   if (effect !== undefined) return words.trafficChanged(effect.a, effect.b);
@@ -70,12 +74,12 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: Pair):
   if (before === null || after === null) return null;
   const isWithin = (share: number) => Math.abs(after - before) <= share * Math.min(before, after);
   if (isWithin(STEADY_SHARE) || bytes(before) === bytes(after)) return words.trafficStayed(after);
-  if (isWithin(TRAFFIC_SHARE)) return words.trafficNear(before, after);
+  if (isWithin(TRAFFIC_CHANGE_MIN)) return words.trafficNear(before, after);
   return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
 }
 
 /** Describes how many other views wait for a slowed view, in each cluster; null until the slowed view is late itself. */
-export function heldBackWords(told: Action | undefined, frame: Frame): string | null {
+export function heldBackViewsText(told: Action | undefined, frame: Frame): string | null {
   if (told?.do !== 'slowView') return null;
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;

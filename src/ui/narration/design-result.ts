@@ -1,12 +1,12 @@
 import { say } from '../strings/index.ts';
 import { hasTroubledView, sidesOf } from '../subjects/sides.ts';
-import type { Compared, Side } from '../subjects/sides.ts';
+import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
 import { nameOfSide } from './design-table.ts';
-import { usOf } from './figure-words.ts';
+import { msToUs } from './figure-words.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */
-export function designResult(compared: Compared): string | null {
+export function designResult(compared: DesignComparison): string | null {
   const sides = sidesOf(compared);
   const [own, baseline] = sides;
   if (compared.design === 'partial-checkpoints') return ofViews(sides);
@@ -21,7 +21,7 @@ export function designResult(compared: Compared): string | null {
  * Describes whether the write overhead meets its goal. No percentage is given: between seeds, p99 moves by more than the modelled costs
  * add.
  */
-function ofOverhead({ figures: own }: Side, { figures: baseline }: Side): string | null {
+function ofOverhead({ figures: own }: ComparisonSide, { figures: baseline }: ComparisonSide): string | null {
   const words = say.designs.results;
   if (own.failedWrites > baseline.failedWrites)
     return words.failures(own.failedWrites, baseline.failedWrites);
@@ -32,19 +32,26 @@ function ofOverhead({ figures: own }: Side, { figures: baseline }: Side): string
     own.writeP99Ms / baseline.writeP99Ms - 1,
     1 - (own.opsPerS ?? 0) / (baseline.opsPerS ?? 1),
   );
-  return words.overhead(usOf(own.writeP99Ms), usOf(baseline.writeP99Ms), 100 * share < OVERHEAD_GOAL_PERCENT);
-}
-
-function ofLag({ figures: own, summary }: Side, { figures: baseline }: Side): string | null {
-  if (own.worstLagMs === null || baseline.worstLagMs === null) return null;
-  return say.designs.results.lag(
-    usOf(own.worstLagMs),
-    summary.lagPeak?.recoveredInUs ?? null,
-    usOf(baseline.worstLagMs),
+  return words.overhead(
+    msToUs(own.writeP99Ms),
+    msToUs(baseline.writeP99Ms),
+    100 * share < OVERHEAD_GOAL_PERCENT,
   );
 }
 
-function ofRecovery(own: Side, baseline: Side | undefined): string | null {
+function ofLag(
+  { figures: own, summary }: ComparisonSide,
+  { figures: baseline }: ComparisonSide,
+): string | null {
+  if (own.worstLagMs === null || baseline.worstLagMs === null) return null;
+  return say.designs.results.lag(
+    msToUs(own.worstLagMs),
+    summary.lagPeak?.recoveredInUs ?? null,
+    msToUs(baseline.worstLagMs),
+  );
+}
+
+function ofRecovery(own: ComparisonSide, baseline: ComparisonSide | undefined): string | null {
   const words = say.designs.results;
   const { recovery } = own.frame;
   if (recovery === null || recovery.way === 'switchover') return null;
@@ -52,7 +59,7 @@ function ofRecovery(own: Side, baseline: Side | undefined): string | null {
     const ms = side?.figures.atRiskMs ?? null;
     return side === undefined || ms === null
       ? undefined
-      : { name: nameOfSide(side, 'inSentence'), us: usOf(ms) };
+      : { name: nameOfSide(side, 'inSentence'), us: msToUs(ms) };
   });
   if (loss === undefined) return null;
   if (recovery.rtoMs === null) {
@@ -61,33 +68,36 @@ function ofRecovery(own: Side, baseline: Side | undefined): string | null {
   }
   const otherRtoMs = baseline?.figures.rtoMs ?? null;
   const recovered = words.recovered(
-    { name: loss.name, rpoUs: loss.us, rtoUs: usOf(recovery.rtoMs) },
+    { name: loss.name, rpoUs: loss.us, rtoUs: msToUs(recovery.rtoMs) },
     otherLoss === undefined || otherRtoMs === null
       ? null
-      : { name: otherLoss.name, rpoUs: otherLoss.us, rtoUs: usOf(otherRtoMs) },
+      : { name: otherLoss.name, rpoUs: otherLoss.us, rtoUs: msToUs(otherRtoMs) },
   );
   const waitedMs = recovery.phases.reduce((sum, { name, ms }) => (name === 'wait' ? sum + ms : sum), 0);
   const [median = null, otherMedian = null] = [own, baseline].map((side) => side?.figures.medianAtRiskMs);
   return [
     recovered,
-    ...(waitedMs > 0 ? [words.waited(usOf(waitedMs))] : []),
-    ...(median === null || otherMedian === null ? [] : [words.medianAtRisk(usOf(median), usOf(otherMedian))]),
+    ...(waitedMs > 0 ? [words.waited(msToUs(waitedMs))] : []),
+    ...(median === null || otherMedian === null
+      ? []
+      : [words.medianAtRisk(msToUs(median), msToUs(otherMedian))]),
   ].join(say.story.space);
 }
 
-function ofTraffic(...sides: [Side, Side]): string | null {
-  const bytesOf = (id: Side['id']) => sides.find((side) => side.id === id)?.figures.crossZoneBytes ?? null;
+function ofTraffic(...sides: [ComparisonSide, ComparisonSide]): string | null {
+  const bytesOf = (id: ComparisonSide['id']) =>
+    sides.find((side) => side.id === id)?.figures.crossZoneBytes ?? null;
   const [agents, leader] = [bytesOf('agents'), bytesOf('leader')];
   return agents === null || leader === null
     ? null
     : say.designs.results.traffic(agents, leader, Math.round(100 * (1 - agents / leader)));
 }
 
-function ofViews(sides: readonly Side[]): string | null {
+function ofViews(sides: readonly ComparisonSide[]): string | null {
   const named = sides.map((side) => ({ side, name: nameOfSide(side, 'inSentence') }));
   const ages = named.flatMap(({ side, name }) => {
     const ms = side.figures.othersAgeMs;
-    return ms === null ? [] : { name, us: usOf(ms) };
+    return ms === null ? [] : { name, us: msToUs(ms) };
   });
   const words = say.designs;
   const restarts = named.map(({ side, name }) => ({ name, count: side.stream?.restartedFirst ?? 0 }));

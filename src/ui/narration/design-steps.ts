@@ -1,7 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
 import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
-import { all, expected, first, ifFound } from './evidence.ts';
+import { allEvents, expectedStep, firstEvent, stepIfFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
 /**
@@ -12,13 +12,13 @@ import type { Evidence, Step } from './evidence.ts';
 export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence): Step[] {
   const { steps } = say.story;
   const { view, rowUs } = action;
-  const set = expected(steps.takes(view, rowUs), evidence);
+  const set = expectedStep(steps.takes(view, rowUs), evidence);
   const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
-    first(evidence, 'stream.committed', test);
+    firstEvent(evidence, 'stream.committed', test);
   if (!isSlow(action))
     return [
       set,
-      expected(
+      expectedStep(
         steps.viewCommits,
         commitOf((event) => event.view === view),
       ),
@@ -27,10 +27,10 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
   const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
   if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) => {
-    if (params.scope === 'global') return expected(steps.globalCommitWaits, { at: queuedAt });
+    if (params.scope === 'global') return expectedStep(steps.globalCommitWaits, { at: queuedAt });
     // With a checkpoint scope between 'view' and 'global', another view's commit may have waited for the slow view.
     if (params.scope !== 'view') return [];
-    return ifFound(
+    return stepIfFound(
       steps.othersCommit,
       commitOf((event) => event.stream === id && event.view !== view && event.at >= queuedAt),
     );
@@ -38,7 +38,7 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
   const distinct = outcomes.filter(
     ({ words }, i) => outcomes.findIndex((other) => other.words === words) === i,
   );
-  return [set, expected(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
+  return [set, expectedStep(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
 }
 
 /**
@@ -46,12 +46,16 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
  * happened.
  */
 function queuedSince(view: string, stream: string, evidence: Evidence): number {
-  const sent = all(
+  const sent = allEvents(
     evidence,
     'stream.injected',
     (event) => event.stream === stream && event.views.includes(view),
   );
-  const passed = all(evidence, 'stream.passed', (event) => event.stream === stream && event.view === view);
+  const passed = allEvents(
+    evidence,
+    'stream.passed',
+    (event) => event.stream === stream && event.view === view,
+  );
   const isPassed = (epoch: number, by: number) =>
     passed.some((event) => event.epoch >= epoch && event.at <= by);
   return sent.find(({ at }, i) => i > 0 && !isPassed(sent[i - 1]?.epoch ?? 0, at))?.at ?? Infinity;
@@ -65,30 +69,30 @@ function byMoment(a: Step, b: Step): number {
 export function restartSteps(evidence: Evidence): Step[] {
   const { streams } = evidence.frame;
   return streams.flatMap(({ id }) => {
-    const restart = first(evidence, 'stream.restarting', ({ stream }) => stream === id);
+    const restart = firstEvent(evidence, 'stream.restarting', ({ stream }) => stream === id);
     const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
-    return ifFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
+    return stepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
   });
 }
 
 /** Returns a step for each view that has moved away from the compute node `process`. */
-export function movesFrom(process: string, evidence: Evidence): Step[] {
-  return all(evidence, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
+export function viewMoveSteps(process: string, evidence: Evidence): Step[] {
+  return allEvents(evidence, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
     words: say.story.steps.viewMoves(view, nodeNumberOf(to) ?? to),
     at,
   }));
 }
 
 export function unregisterSteps({ process }: ActionOf['unregisterNode'], evidence: Evidence): Step[] {
-  const moves = movesFrom(process, evidence);
-  const back = first(evidence, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
-  return [...moves, ...ifFound(say.story.steps.viewsRun, back)];
+  const moves = viewMoveSteps(process, evidence);
+  const back = firstEvent(evidence, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
+  return [...moves, ...stepIfFound(say.story.steps.viewsRun, back)];
 }
 
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
 export function agentSteps(evidence: Evidence): Step[] {
   const { steps } = say.story;
-  const every = all(evidence, 'raft.agent-changed');
+  const every = allEvents(evidence, 'raft.agent-changed');
   // A leader retries an agent that it cannot reach. Such a retry is not shown if the leader gives the agent up again.
   const changes = every.filter(
     ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
@@ -105,7 +109,7 @@ export function agentSteps(evidence: Evidence): Step[] {
 
 export function disasterSteps(_: unknown, evidence: Evidence): Step[] {
   const { steps } = say.story;
-  return [expected(steps.upstreamLost, evidence), expected(steps.replicationStops, evidence)];
+  return [expectedStep(steps.upstreamLost, evidence), expectedStep(steps.replicationStops, evidence)];
 }
 
 /** Returns the steps of a disaster recovery: the recovery tool's phases, and the first commit after them. */
@@ -113,13 +117,13 @@ export function recoverySteps(_: unknown, evidence: Evidence): Step[] {
   const { steps } = say.story;
   const names: Readonly<Record<string, string>> = say.recovery.phases;
   const hasGivenUp =
-    (first(evidence, 'recovery.refused') ?? first(evidence, 'recovery.failed')) !== undefined;
+    (firstEvent(evidence, 'recovery.refused') ?? firstEvent(evidence, 'recovery.failed')) !== undefined;
   return [
-    expected(steps.toolStarts, evidence),
-    ...all(evidence, 'recovery.phase')
+    expectedStep(steps.toolStarts, evidence),
+    ...allEvents(evidence, 'recovery.phase')
       .filter(({ phase }) => phase !== 'first-commit')
       .map(({ phase, at }) => ({ words: names[phase] ?? phase, at })),
-    ...(hasGivenUp ? [] : [expected(steps.consistent, first(evidence, 'recovery.ended'))]),
-    ...ifFound(steps.serviceBack, first(evidence, 'recovery.served')),
+    ...(hasGivenUp ? [] : [expectedStep(steps.consistent, firstEvent(evidence, 'recovery.ended'))]),
+    ...stepIfFound(steps.serviceBack, firstEvent(evidence, 'recovery.served')),
   ];
 }

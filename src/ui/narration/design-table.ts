@@ -2,9 +2,9 @@ import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 import { sidesOf } from '../subjects/sides.ts';
-import type { Compared, Side } from '../subjects/sides.ts';
+import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
 import type { FigureId } from '../../model/figure-table.ts';
-import { figureWords } from './figure-words.ts';
+import { formatFigure } from './figure-words.ts';
 
 /** A row of a design's table: one metric, with a cell for each compared side. */
 export interface DesignRow {
@@ -13,7 +13,7 @@ export interface DesignRow {
   readonly cells: readonly string[];
 }
 
-export function nameOfSide({ id, stream }: Side, form: 'short' | 'inSentence'): string {
+export function nameOfSide({ id, stream }: ComparisonSide, form: 'short' | 'inSentence'): string {
   if (id !== null) return say.designs.sides[id][form];
   return form === 'short' ? (stream?.id ?? '') : say.designs.cluster(stream?.id ?? '');
 }
@@ -22,18 +22,18 @@ export function nameOfSide({ id, stream }: Side, form: 'short' | 'inSentence'): 
  * Returns the compared sides in column order, baselines last, because the first column is emphasised. A global checkpoint in the same run
  * counts as a baseline.
  */
-export function columnsOf(compared: Compared): Side[] {
-  const isAlternative = ({ isBaseline, stream }: Side) => isBaseline || stream?.scope === 'global';
+export function designColumns(compared: DesignComparison): ComparisonSide[] {
+  const isAlternative = ({ isBaseline, stream }: ComparisonSide) => isBaseline || stream?.scope === 'global';
   return sidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
 }
 
 /** Returns the three rows of the table under a design's chart: what the design gains, and what that costs. */
-export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
+export function designTableRows(design: DesignId, sides: readonly ComparisonSide[]): DesignRow[] {
   const words = say.designs.rows;
   const row = (name: string, id: FigureId) => ({
     id,
     name,
-    cells: sides.map(({ figures }) => figureWords(id, figures[id])),
+    cells: sides.map(({ figures }) => formatFigure(id, figures[id])),
   });
   // If writes have failed, show their number: the latency of the remaining writes would look healthy.
   const writes = sides.some(({ figures }) => figures.failedWrites > 0)
@@ -55,20 +55,20 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
   }
 }
 
-function nameOfP99([own]: readonly Side[]): string {
+function nameOfP99([own]: readonly ComparisonSide[]): string {
   const writes = own?.figures.writes ?? 0;
   const words = say.designs.rows;
   return writes > 0 && writes < P99_MIN_COUNT ? words.fewWrites(writes) : words.writeP99;
 }
 
-function nameOfLoss([own]: readonly Side[]): string {
+function nameOfLoss([own]: readonly ComparisonSide[]): string {
   const words = say.designs.rows;
   if (own === undefined || own.frame.recovery === null) return words.atRisk;
   return own.figures.rpoMs === null ? words.wouldLose : words.rpo;
 }
 
 /** Returns the label of the row of view ages. The label names the excluded views, which need not be those that the row above counts. */
-function nameOfAge(sides: readonly Side[]): string {
+function nameOfAge(sides: readonly ComparisonSide[]): string {
   const words = say.designs.rows;
   const troubled = sides.flatMap(({ stream }) => stream?.views ?? []).filter(({ isTroubled }) => isTroubled);
   return troubled.length === 0
@@ -76,7 +76,7 @@ function nameOfAge(sides: readonly Side[]): string {
     : words.othersAge([...new Set(troubled.map(({ name }) => name))]);
 }
 
-function viewsRow(sides: readonly Side[]): DesignRow {
+function viewsRow(sides: readonly ComparisonSide[]): DesignRow {
   const words = say.designs.rows;
   const hasRestarts = sides.some(({ stream }) => (stream?.restarted.length ?? 0) > 0);
   return {

@@ -1,7 +1,7 @@
 import type { ActionOf } from '../../model/command.ts';
 import { say } from '../strings/index.ts';
 import type { Evidence } from './evidence.ts';
-import { named, zoneLink } from './names.ts';
+import { withServerLinks, zoneLink } from './names.ts';
 
 /**
  * Describes the start of a fault, as the predicate of a sentence. The faults that menus offer have their own wording, for their start and
@@ -17,7 +17,7 @@ export function faultOpening({ fault, with: given }: ActionOf['fault'], evidence
   if (fault === 'slow-link' && isBothWays) return actions.slowedLink(name('from'), name('to'));
   if (fault === 'slow-disk') return actions.slowedDisk(name('process'));
   if (fault === 'stall-disk') return actions.stalledDisk(name('process'));
-  return actions.beganFault(named(evidence.words));
+  return actions.beganFault(withServerLinks(evidence.words));
 }
 
 export function healOpening(evidence: Evidence): string {
@@ -33,12 +33,12 @@ export function healOpening(evidence: Evidence): string {
     case 'fault.disk-stalled':
       return actions.repairedDisk(nameOf(healed[1], evidence));
     default:
-      return actions.endedFault(named(evidence.words));
+      return actions.endedFault(withServerLinks(evidence.words));
   }
 }
 
 /** Returns the marked-up name of a process, or of a zone given as `az:az-1`. */
 function nameOf(id: string, evidence: Evidence): string {
   if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
-  return named(id);
+  return withServerLinks(id);
 }

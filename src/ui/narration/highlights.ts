@@ -1,9 +1,9 @@
-import type { Before } from '../../model/experiment.ts';
+import type { StateBeforeCommand } from '../../model/experiment.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { hasHappened } from './evidence.ts';
 import type { Evidence } from './evidence.ts';
-import { mergeOf, splitOf, transferOf } from './region-steps.ts';
+import { mergeEventsOf, splitEventsOf, transferEventsOf } from './region-steps.ts';
 
 /** What the stage highlights after an action: the change in magenta, and the previous state in dashed lines. */
 export interface Highlights {
@@ -13,19 +13,19 @@ export interface Highlights {
   readonly seam?: { readonly startKey: string; readonly endKey: string };
   readonly transfer?: { readonly region: RegionId; readonly from: StoreId; readonly to: StoreId };
   /** The spans that a capture had before it was stopped. */
-  readonly lostSpans?: Before['spans'];
+  readonly lostSpans?: StateBeforeCommand['spans'];
 }
 
 export function highlightsOf(command: ScenarioCommand, evidence: Evidence): Highlights {
   if (command.do === 'splitRegion') {
-    const { proposed, cut } = splitOf(command, evidence);
+    const { proposed, cut } = splitEventsOf(command, evidence);
     if (proposed !== undefined && hasHappened(cut, evidence))
       return { cut: { region: cut.region, key: proposed.splitKey } };
   } else if (command.do === 'mergeRegion') {
-    const { frozen, closed } = mergeOf(command, evidence);
+    const { frozen, closed } = mergeEventsOf(command, evidence);
     if (frozen !== undefined && hasHappened(closed, evidence)) return { seam: frozen };
   } else if (command.do === 'transferLeader') {
-    const { told, elected } = transferOf(command, evidence);
+    const { told, elected } = transferEventsOf(command, evidence);
     if (told !== undefined && hasHappened(elected, evidence))
       return { transfer: { region: told.region, from: told.store, to: told.to } };
   } else if (command.do === 'kill' || command.do === 'drainCapture') {

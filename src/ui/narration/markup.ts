@@ -1,11 +1,11 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { BOUNDARY, marked } from '../strings/marked.ts';
+import { MARKUP_BOUNDARY, marked } from '../strings/marked.ts';
 
 /**
  * A piece of a marked-up sentence. The markup names the entities that the stage highlights: `[[store:3|Store 3]] has died.` One piece may
  * name several: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
  */
-export interface Piece {
+export interface MarkupPiece {
   readonly words: string;
   /** The entities that this piece of the sentence names; empty for plain text. */
   readonly refs: readonly EntityRef[];
@@ -13,10 +13,10 @@ export interface Piece {
 }
 
 /** Splits a sentence into pieces, at the markup that the template tag {@link marked} inserted. */
-export function piecesOf(text: string): readonly Piece[] {
-  const pieces: Piece[] = [];
+export function piecesOf(text: string): readonly MarkupPiece[] {
+  const pieces: MarkupPiece[] = [];
   let refs: EntityRef[] = [];
-  for (const part of `]${text}`.split(BOUNDARY)) {
+  for (const part of `]${text}`.split(MARKUP_BOUNDARY)) {
     const [sign, words] = [part.charAt(0), part.slice(1)];
     if (sign === '[') refs = words.split(' ').filter((ref) => ref !== '');
     else if (words !== '') pieces.push({ words, refs: sign === '|' ? refs : [], marked: sign === '|' });
@@ -24,7 +24,7 @@ export function piecesOf(text: string): readonly Piece[] {
   return pieces;
 }
 
-export function plainOf(text: string): string {
+export function stripMarkup(text: string): string {
   return piecesOf(text)
     .map(({ words }) => words)
     .join('');

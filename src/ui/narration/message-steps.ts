@@ -1,9 +1,9 @@
 import type { ActionOf } from '../../model/command.ts';
-import type { MessageFate } from '../../model/experiment.ts';
+import type { MessageRecovery } from '../../model/experiment.ts';
 import { say } from '../strings/index.ts';
-import { expected, ifFound, type Evidence, type Step } from './evidence.ts';
+import { expectedStep, stepIfFound, type Evidence, type Step } from './evidence.ts';
 import { markNames } from './markup.ts';
-import { aftermath } from './outage-steps.ts';
+import { aftermathSteps } from './outage-steps.ts';
 
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 
@@ -19,17 +19,17 @@ export function messageOpening(action: Tampering, evidence: Evidence): string | 
 
 export function messageSteps(action: Tampering, evidence: Evidence): Step[] {
   const fate = fateOf(evidence);
-  if (fate === null) return aftermath(evidence);
+  if (fate === null) return aftermathSteps(evidence);
   const { steps } = say.arrow;
   return [
-    expected(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
-    ...ifFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
-    ...(fate.end === null ? [] : [expected(steps[fate.end.how], fate.end)]),
+    expectedStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
+    ...stepIfFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
+    ...(fate.end === null ? [] : [expectedStep(steps[fate.end.how], fate.end)]),
   ];
 }
 
 /** Describes what Raft has done so far about a dropped or delayed message; null after any other action. */
-export function messageNews(evidence: Evidence): string | null {
+export function messageRecoveryText(evidence: Evidence): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
   const { end, at } = fate;
@@ -38,6 +38,6 @@ export function messageNews(evidence: Evidence): string | null {
   return evidence.now >= (evidence.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
 }
 
-function fateOf({ at, experiment }: Evidence): MessageFate | null {
+function fateOf({ at, experiment }: Evidence): MessageRecovery | null {
   return experiment?.message?.at === at ? experiment.message : null;
 }

@@ -8,7 +8,7 @@ import type { Evidence } from './evidence.ts';
 import { markNames } from './markup.ts';
 
 /** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */
-export function named(words: string): string {
+export function withServerLinks(words: string): string {
   return markNames(
     withNodeNames(words).replaceAll(
       /(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g,

@@ -1,28 +1,28 @@
-import { typedText } from '../../model/actions/raw.ts';
-import { barsAllTables, nameOfSpan, qualified, verbOf } from '../../model/catalogue.ts';
+import { typedActionText } from '../../model/actions/raw.ts';
+import { isGlobalBarrier, nameOfSpan, qualifiedTableName, ddlVerbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say, tell } from '../strings/index.ts';
 import { disasterSteps, recoverySteps, slowViewSteps, unregisterSteps } from './design-steps.ts';
 import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
-import { expected, first, hasHappened, ifFound } from './evidence.ts';
+import { expectedStep, firstEvent, hasHappened, stepIfFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
 import { messageOpening, messageSteps } from './message-steps.ts';
-import { named, processLink, zoneLink } from './names.ts';
-import { aftermath } from './outage-steps.ts';
+import { withServerLinks, processLink, zoneLink } from './names.ts';
+import { aftermathSteps } from './outage-steps.ts';
 import {
   membershipSteps,
-  mergeOf,
+  mergeEventsOf,
   mergeSteps,
-  splitOf,
+  splitEventsOf,
   splitSteps,
-  transferOf,
+  transferEventsOf,
   transferSteps,
 } from './region-steps.ts';
 import { statementOpening, statementSteps } from './txn-steps.ts';
-import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
+import { captureJoinSteps, spanMoveEventsOf, moveSteps } from './span-steps.ts';
 import { slowedTestWrite, writeReply } from './write-steps.ts';
 
 /** The functions that narrate one kind of action. */
@@ -42,24 +42,24 @@ export interface Reply {
 }
 
 const actions = () => say.story.actions;
-const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
+const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermathSteps(evidence);
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
-  opening: (_, { words }) => actions().chose(named(words)),
+  opening: (_, { words }) => actions().chose(withServerLinks(words)),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(named(words));
+const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(withServerLinks(words));
 const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
 const answerTo = (action: Action, evidence: Evidence) =>
-  first(evidence, 'client.answered', ({ typed }) => typed === typedText(action));
+  firstEvent(evidence, 'client.answered', ({ typed }) => typed === typedActionText(action));
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
-  steps: (action, evidence) => [expected(say.story.steps.answered, answerTo(action, evidence))],
+  steps: (action, evidence) => [expectedStep(say.story.steps.answered, answerTo(action, evidence))],
   reply(action, evidence) {
     const answered = answerTo(action, evidence);
     return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
@@ -82,11 +82,11 @@ const STATEMENT = { opening: statementOpening, steps: statementSteps };
 const TOOL: Narration<unknown> = {
   ...CHOSEN,
   reply(_, evidence) {
-    const failed = first(evidence, 'recovery.refused') ?? first(evidence, 'recovery.failed');
+    const failed = firstEvent(evidence, 'recovery.refused') ?? firstEvent(evidence, 'recovery.failed');
     if (failed !== undefined) return { at: failed.at, words: say.story.failed(tell(failed.reason)) };
-    const meta = first(evidence, 'redo.meta-read');
+    const meta = firstEvent(evidence, 'redo.meta-read');
     if (meta !== undefined) return { at: meta.at, words: say.story.redoReaches(meta.resolved) };
-    const copied = first(evidence, 'backup.ended') ?? first(evidence, 'backup.restored');
+    const copied = firstEvent(evidence, 'backup.ended') ?? firstEvent(evidence, 'backup.restored');
     return copied && { at: copied.at, words: say.story.copiedKeys(copied.keys, copied.at - evidence.at) };
   },
 };
@@ -100,12 +100,12 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 
 function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidence: Evidence): Step[] {
   const [only] = processes.length === 1 ? processes : [];
-  if (only === undefined) return aftermath(evidence, processes);
+  if (only === undefined) return aftermathSteps(evidence, processes);
   // The step names a compute node only by number: the sentence already names the streaming cluster, or says that the node has stopped in
   // all of them.
   const node = nodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
-  return [expected(say.story.steps[how](name), evidence), ...aftermath(evidence, processes)];
+  return [expectedStep(say.story.steps[how](name), evidence), ...aftermathSteps(evidence, processes)];
 }
 
 function inZone(zone: string, { frame }: Evidence): readonly ProcessId[] {
@@ -118,14 +118,14 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
 
 function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
   const { steps } = say.story;
-  const version = first(evidence, 'ddl.submitted')?.version;
+  const version = firstEvent(evidence, 'ddl.submitted')?.version;
   const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
-    first(evidence, kind, (event) => event.version === version);
+    firstEvent(evidence, kind, (event) => event.version === version);
   return [
-    expected(steps.jobCommits, its('ddl.done')),
-    expected(steps.barsTables(barsAllTables(op)), its('ddl.pulled')),
-    expected(steps.ddlSent, its('ddl.sent')),
-    expected(steps.ddlDone, its('ddl.finished')),
+    expectedStep(steps.jobCommits, its('ddl.done')),
+    expectedStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
+    expectedStep(steps.ddlSent, its('ddl.sent')),
+    expectedStep(steps.ddlDone, its('ddl.finished')),
   ];
 }
 
@@ -133,31 +133,31 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, evidence) {
-      const isCut = hasHappened(splitOf(action, evidence).cut, evidence);
+      const isCut = hasHappened(splitEventsOf(action, evidence).cut, evidence);
       if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
       if (!isCut) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
     },
     steps: splitSteps,
-    doneAt: (action, evidence) => splitOf(action, evidence).ready?.at,
+    doneAt: (action, evidence) => splitEventsOf(action, evidence).ready?.at,
   },
   mergeRegion: {
     opening(action, evidence) {
-      const { closed } = mergeOf(action, evidence);
+      const { closed } = mergeEventsOf(action, evidence);
       if (hasHappened(closed, evidence)) return actions().merged(action.region, closed.region);
       return actions().askedToMerge(action.region, action.target ?? null);
     },
     steps: mergeSteps,
-    doneAt: (action, evidence) => mergeOf(action, evidence).ready?.at,
+    doneAt: (action, evidence) => mergeEventsOf(action, evidence).ready?.at,
   },
   transferLeader: {
     opening: (action, evidence) =>
-      actions()[hasHappened(transferOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'](
+      actions()[hasHappened(transferEventsOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'](
         action.region,
         action.store,
       ),
     steps: transferSteps,
-    doneAt: (action, evidence) => transferOf(action, evidence).ready?.at,
+    doneAt: (action, evidence) => transferEventsOf(action, evidence).ready?.at,
   },
   addPeer: MEMBERSHIP,
   removePeer: MEMBERSHIP,
@@ -186,17 +186,17 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   restart: {
     opening: ({ process }) => actions().restarted(processLink(process)),
     steps: ({ process }, evidence) => [
-      ...ifFound(
+      ...stepIfFound(
         say.story.steps.registers,
-        first(evidence, 'capture.registered', (event) => event.process === process),
+        firstEvent(evidence, 'capture.registered', (event) => event.process === process),
       ),
-      ...aftermath(evidence),
+      ...aftermathSteps(evidence),
     ],
   },
   resume: { opening: ({ process }) => actions().thawed(processLink(process)), steps: whatFollows },
   killAz: {
     opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
-    steps: ({ az: zone }, evidence) => aftermath(evidence, inZone(zone, evidence)),
+    steps: ({ az: zone }, evidence) => aftermathSteps(evidence, inZone(zone, evidence)),
   },
   restartAz: {
     opening: ({ az: zone }, evidence) => actions().restoredPower(zoneLink(zone, evidence)),
@@ -238,7 +238,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitSpans: CHOSEN,
   moveSpan: {
     opening(action, evidence) {
-      const { began, done } = moveOf(action, evidence);
+      const { began, done } = spanMoveEventsOf(action, evidence);
       const table = began && nameOfSpan(evidence.frame.tables?.catalogue, began.span);
       return actions()[hasHappened(done, evidence) ? 'movedSpan' : 'askedToMoveSpan'](
         table ?? null,
@@ -250,11 +250,14 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   drainCapture: CHOSEN,
   addCapture: {
     opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
-    steps: joinSteps,
+    steps: captureJoinSteps,
   },
   ddl: {
     opening: ({ op, table, to }) =>
-      actions().ranDdl(verbOf(op), qualified(table) + (to === undefined ? '' : ` → ${qualified(to)}`)),
+      actions().ranDdl(
+        ddlVerbOf(op),
+        qualifiedTableName(table) + (to === undefined ? '' : ` → ${qualifiedTableName(to)}`),
+      ),
     steps: ddlSteps,
   },
   resignOwner: CHOSEN,
@@ -265,7 +268,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     steps(action, evidence) {
       const zone = cutZoneOf(action);
       // Captures in a zone that is cut off lose their spans too, but a second row of steps would not fit.
-      return aftermath(evidence, zone === null ? [] : inZone(zone, evidence));
+      return aftermathSteps(evidence, zone === null ? [] : inZone(zone, evidence));
     },
   },
   heal: { opening: (_, evidence) => healOpening(evidence), steps: whatFollows },
@@ -287,16 +290,16 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   sql: {
     opening: ({ text }) => actions().sent(text),
     steps: ({ text }, evidence) => [
-      expected(say.story.steps.sent, evidence),
-      expected(
+      expectedStep(say.story.steps.sent, evidence),
+      expectedStep(
         say.story.steps.answered,
-        first(evidence, 'stream.answered', (event) => event.text === text),
+        firstEvent(evidence, 'stream.answered', (event) => event.text === text),
       ),
       // A query changes nothing, so a restart after it has another cause.
-      ...(/^\s*select\b/i.test(text) ? [] : aftermath(evidence)),
+      ...(/^\s*select\b/i.test(text) ? [] : aftermathSteps(evidence)),
     ],
     reply({ text }, evidence) {
-      const answered = first(evidence, 'stream.answered', (event) => event.text === text);
+      const answered = firstEvent(evidence, 'stream.answered', (event) => event.text === text);
       if (answered === undefined) return undefined;
       const words = tell(answered.says);
       const isOneOfMany = evidence.frame.streams.length > 1;
@@ -312,7 +315,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   failActor: {
     opening: ({ view }) => actions().failedView(view),
-    steps: (_, evidence) => [expected(say.story.steps.actorFails, evidence), ...aftermath(evidence)],
+    steps: (_, evidence) => [expectedStep(say.story.steps.actorFails, evidence), ...aftermathSteps(evidence)],
   },
   failUpload: CHOSEN,
   unregisterNode: {

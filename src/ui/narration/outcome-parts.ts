@@ -1,11 +1,16 @@
-import { tellWait, waitsOf } from '../../model/cause.ts';
+import { describeWait, waitsOf } from '../../model/cause.ts';
 import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
-import { tellCommands, tellDelivery, tellReads, tellService } from '../../model/tell-outcome.ts';
+import {
+  describeCommandProblems,
+  describeDelivery,
+  describeReads,
+  describeService,
+} from '../../model/tell-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { say, tell, tellCheck } from '../strings/index.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { say, tell, translateCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { isLockWait } from '../../model/outcome.ts';
 
@@ -29,25 +34,25 @@ export interface OutcomePart {
  * Describes an outcome part by part, in the page's language. There is a part for reads only if the run has readers, and for commands only
  * if something is wrong with them.
  */
-export function partsOf(run: JudgedRun): readonly OutcomePart[] {
+export function outcomePartsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
   const { withoutServiceMs, gaps } = outcome.service;
-  const service = tellService(withRealRegions(outcome, scenario)).map(tell);
+  const service = describeService(withRealRegions(outcome, scenario)).map(tell);
   if (withoutServiceMs > 0 && !gaps.every(isLockWait))
     service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
-    ...tellDelivery(outcome).map(tell),
+    ...describeDelivery(outcome).map(tell),
     ...outcome.damage.map((says) => tell(['outcome.damage', says])),
   ];
   const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
-  const reads = outcome.atMs === 0 ? [] : tellReads(outcome).map(tell);
-  const commands = tellCommands(outcome).map(tell);
+  const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map(tell);
+  const commands = describeCommandProblems(outcome).map(tell);
   const stage = { azs: scenario.cluster.azs, tables: null };
   const waiting = waitsOf(outcome)
     .slice(0, WAITS_MAX)
     .map((wait) =>
-      isImported(scenario) ? tellRealWait(wait, scenario) : tellOnStage(tellWait(wait), stage),
+      isImported(scenario) ? tellRealWait(wait, scenario) : describeCause(describeWait(wait), stage),
     );
   return [
     ...(waiting.length > 0 ? [{ id: 'waiting', sentences: waiting } as const] : []),
@@ -66,7 +71,7 @@ export function partsOf(run: JudgedRun): readonly OutcomePart[] {
  */
 function tellRealWait({ what, cause }: Wait, scenario: ScenarioDoc): string {
   return withRealIds(
-    tell(tellWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),
+    tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),
     scenario,
   );
 }
@@ -76,6 +81,6 @@ function safetyOf({ checks, outcome: { safety } }: JudgedRun): string[] {
   if (safety.violated.length === 0) return [words.held(safety.judged)];
   const violated = checks
     .filter(({ id }) => safety.violated.includes(id))
-    .map(({ id, title = id }) => words.violated(tellCheck(id, title)));
+    .map(({ id, title = id }) => words.violated(translateCheck(id, title)));
   return safety.noticed.length === 0 ? [...violated, words.unnoticed] : violated;
 }

@@ -3,11 +3,11 @@ import { must } from '../../base/assert.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { speak } from '../strings/index.ts';
-import { partsOf } from './outcome-parts.ts';
-import { tellDifference } from './tell-difference.ts';
+import { loadLanguage } from '../strings/index.ts';
+import { outcomePartsOf } from './outcome-parts.ts';
+import { describeDifference } from './tell-difference.ts';
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 const scenario = must(libraryDoc('first-light'), 'a story');
 const SILENT: Gap = {
@@ -26,7 +26,7 @@ const FEED: Delivery = {
 
 function parts(outcome: Outcome): string[] {
   const checks = [{ id: 'c', title: 'Leaders are single' }];
-  return partsOf({ scenario, checks, outcome }).map(({ sentences }) => sentences.join(' '));
+  return outcomePartsOf({ scenario, checks, outcome }).map(({ sentences }) => sentences.join(' '));
 }
 
 test('the parts of an outcome tell what is missing', () => {
@@ -48,7 +48,7 @@ test('readers have a part of their own, with the gap that is open and a longer o
   expect(parts(outcome)[2]).toBe(
     'Reader “near” has had no answer for 2.0 s. Reader “far” had no answer for 3.0 s, from 1.0 s on. Two reads failed.',
   );
-  await speak('zh');
+  await loadLanguage('zh');
   expect(parts(outcome)[2]).toMatch(/^读客户端“near”未收到响应，已持续 2.0 s。/);
 });
 
@@ -73,7 +73,7 @@ test.each<[readonly Effect[], string]>([
     'The variant is worse: causality is violated 2 times.',
   ],
 ])('a difference is told in one sentence: %#', (effects, sentence) => {
-  expect(tellDifference(effects, 'variant')).toBe(sentence);
+  expect(describeDifference(effects, 'variant')).toBe(sentence);
 });
 
 test('many effects are counted, in Chinese too', async () => {
@@ -83,7 +83,7 @@ test('many effects are counted, in Chinese too', async () => {
     a: 500,
     b: 4_000,
   }));
-  expect(tellDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
-  await speak('zh');
-  expect(tellDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
+  expect(describeDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
+  await loadLanguage('zh');
+  expect(describeDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

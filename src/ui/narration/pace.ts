@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Step } from './evidence.ts';
 
 /** Each step of a protocol is shown for at least this much real time, in µs. */
-export const STEP_US = 900_000;
+export const STEP_DISPLAY_US = 900_000;
 /** The work that ends a step, such as a scan after a backoff, is shown for at least this much real time, in µs. */
 const WORK_US = 300_000;
 
@@ -11,28 +11,28 @@ const WORK_US = 300_000;
 export const SLOW_MOTION_RATE = 0.01;
 
 /** A range of simulated time with its own playback speed. If several overlap, the slowest applies. At a rate of 0 the playhead waits. */
-export interface Stretch {
+export interface SpeedRange {
   readonly from: SimTime;
   readonly to: SimTime;
   readonly rate: number;
 }
 
 /** Returns slow-motion ranges between the steps that would follow each other too fast at `rate`. */
-export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number): Stretch[] {
+export function slowMotionOf(from: SimTime, steps: readonly Step[], rate: number): SpeedRange[] {
   const moments = [from, ...steps.flatMap(({ at }) => (at === null ? [] : [at]))].sort((a, b) => a - b);
-  const lasting = (start: SimTime, to: SimTime, viewerUs: number): Stretch[] => {
+  const lasting = (start: SimTime, to: SimTime, viewerUs: number): SpeedRange[] => {
     const slower = (to - start) / viewerUs;
     return to > start && slower < rate ? [{ from: start, to, rate: slower }] : [];
   };
   return [
-    ...moments.slice(1).flatMap((to, i) => lasting(moments[i] ?? from, to, STEP_US)),
+    ...moments.slice(1).flatMap((to, i) => lasting(moments[i] ?? from, to, STEP_DISPLAY_US)),
     ...steps.flatMap(({ beganAt, at }) =>
       beganAt === undefined || at === null ? [] : lasting(beganAt, at, WORK_US),
     ),
   ];
 }
 
-export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number): number {
+export function rateAt(stretches: readonly SpeedRange[], at: SimTime, rate: number): number {
   const own = stretches.filter(({ from, to }) => from <= at && at < to).map((each) => each.rate);
   return own.length === 0 ? rate : Math.min(...own);
 }
@@ -41,7 +41,12 @@ export function rateAt(stretches: readonly Stretch[], at: SimTime, rate: number)
  * Returns the playhead's position after `viewerUs` of real time. The playhead stops at the edge of a speed range, so that a long frame
  * skips no step.
  */
-export function playOn(stretches: readonly Stretch[], at: SimTime, viewerUs: number, rate: number): SimTime {
+export function advancePlayhead(
+  stretches: readonly SpeedRange[],
+  at: SimTime,
+  viewerUs: number,
+  rate: number,
+): SimTime {
   const edges = stretches.flatMap(({ from, to }) => [from, to]).filter((edge) => edge > at);
   return Math.min(at + viewerUs * rateAt(stretches, at, rate), ...edges);
 }
@@ -56,7 +61,7 @@ const READING = { us: 1_200_000, rate: 0.1 };
  * Returns the slow motion for an undo, in which each inverse transaction is a step. Playback slows already in the read phase, so as not to
  * skip the first ones. The slow motion is bounded, in case the undo is stuck.
  */
-export function undoPace(undo: UndoRow | null = null): Stretch[] {
+export function undoPace(undo: UndoRow | null = null): SpeedRange[] {
   if (undo === null || undo.phase === 'over') return [];
   const { phase, since: from, total } = undo;
   if (phase === 'reads') return [{ from, to: from + READING.us, rate: READING.rate }];
@@ -64,7 +69,7 @@ export function undoPace(undo: UndoRow | null = null): Stretch[] {
     {
       from,
       to: from + 2 * total * INVERSE_US,
-      rate: INVERSE_US / Math.min(STEP_US, INVERSES_VIEWER_US / total),
+      rate: INVERSE_US / Math.min(STEP_DISPLAY_US, INVERSES_VIEWER_US / total),
     },
   ];
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RangeFigures } from '../../model/range.ts';
 import { rangeName, rangeNote, rangeRows } from './range-table.ts';
-import type { RangeTopic } from './range-table.ts';
+import type { RangeTableOptions } from './range-table.ts';
 
 const EMPTY: RangeFigures = {
   ...{ from: 0, to: 2_000_000, answered: 0, failed: 0, waiting: 0, writesPerS: 0, readsPerS: 0 },
@@ -15,7 +15,7 @@ const BUSY: RangeFigures = {
   ...{ cdcCount: 100, cdcP99Ms: 717, medianLagMs: 900, worstLagMs: 2_450 },
 };
 
-function tableOf(columns: readonly RangeFigures[], topic: Partial<RangeTopic> = {}) {
+function tableOf(columns: readonly RangeFigures[], topic: Partial<RangeTableOptions> = {}) {
   const rows = rangeRows(columns, { design: null, hasReads: false, ...topic });
   return Object.fromEntries(rows.map(({ name, cells }) => [name, cells]));
 }
@@ -69,7 +69,8 @@ test('each design adds the figures of its own chart', () => {
     ...{ ...BUSY, medianAtRiskMs: 1_400, worstAtRiskMs: 2_200, crossZoneBytes: 2_700 },
     streams: ['global', 'partial'].map((id) => ({ ...stream, id })),
   };
-  const added = (design: RangeTopic['design']) => Object.entries(tableOf([figures], { design })).slice(3);
+  const added = (design: RangeTableOptions['design']) =>
+    Object.entries(tableOf([figures], { design })).slice(3);
   expect(added('ticdc')).toEqual([['Median lag', ['0.9 s']]]);
   expect(added('undo')).toEqual([['At risk: median · worst', ['1.4 s · 2.2 s']]]);
   expect(added('follower-replication')).toEqual([['Across zones, a write', ['2.7 kB']]]);

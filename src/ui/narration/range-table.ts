@@ -2,9 +2,9 @@ import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { RangeFigures, TimeRange } from '../../model/range.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { brief, bytes, count, decimal, tenths } from '../strings/format.ts';
+import { briefDuration, bytes, count, decimal, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { usOf } from './figure-words.ts';
+import { msToUs } from './figure-words.ts';
 
 /** A row of the table of measured time ranges, with one or two values in each cell. */
 export interface RangeRow {
@@ -13,7 +13,7 @@ export interface RangeRow {
 }
 
 /** Selects the rows that a table of time ranges shows besides the standard metrics. */
-export interface RangeTopic {
+export interface RangeTableOptions {
   readonly design: DesignId | null;
   readonly hasReads: boolean;
 }
@@ -23,8 +23,8 @@ const FOOTNOTE = '*';
 
 const orDash = (format: (value: number) => string) => (value: number | null | undefined) =>
   value === null || value === undefined ? NOTHING : format(value);
-const latency = orDash((ms) => brief(usOf(ms)));
-const age = orDash((ms) => tenths(usOf(ms)));
+const latency = orDash((ms) => briefDuration(msToUs(ms)));
+const age = orDash((ms) => secondsWithTenths(msToUs(ms)));
 const rate = orDash((perS) => decimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
 const isFew = (values: number) => values > 0 && values < P99_MIN_COUNT;
 const p99 = (ms: number | null, values: number) => latency(ms) + (isFew(values) ? FOOTNOTE : '');
@@ -36,7 +36,10 @@ export function rangeName({ from, to }: TimeRange): string {
 }
 
 /** Returns the rows of the table of time ranges: every metric that applies to at least one column. */
-export function rangeRows(columns: readonly RangeFigures[], { design, hasReads }: RangeTopic): RangeRow[] {
+export function rangeRows(
+  columns: readonly RangeFigures[],
+  { design, hasReads }: RangeTableOptions,
+): RangeRow[] {
   const words = say.range.rows;
   const row = (name: string, of: (figures: RangeFigures) => readonly string[]): RangeRow => ({
     name,

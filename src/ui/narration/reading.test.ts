@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { playOn } from './pace.ts';
-import { isOver, progressOf, quietStretchOf, watchingUs } from './reading.ts';
+import { advancePlayhead } from './pace.ts';
+import { isStoryOver, progressOf, fastForwardOf, watchDurationUs } from './reading.ts';
 
 const S = 1_000_000;
 const scenario = {
@@ -16,8 +16,8 @@ const scenario = {
 test('the playhead hurries between what is told, and slows down before each', () => {
   const reached = new Map<number, number>();
   let [now, viewerUs] = [0, 0];
-  while (!isOver(scenario, progressOf(scenario, [], now), now)) {
-    now = playOn(quietStretchOf(scenario, progressOf(scenario, [], now)), now, 10_000, scenario.rate);
+  while (!isStoryOver(scenario, progressOf(scenario, [], now), now)) {
+    now = advancePlayhead(fastForwardOf(scenario, progressOf(scenario, [], now)), now, 10_000, scenario.rate);
     viewerUs += 10_000;
     for (const moment of [20, 40])
       if (now >= moment * S && !reached.has(moment)) reached.set(moment, viewerUs / S);
@@ -27,15 +27,15 @@ test('the playhead hurries between what is told, and slows down before each', ()
   expect([reached.get(20), reached.get(40), viewerUs / S].map((seconds) => Math.round(seconds ?? 0))).toEqual(
     [6, 11, 14],
   );
-  expect(watchingUs(scenario, [], scenario.untilUs) / S).toBeCloseTo(viewerUs / S, 0);
+  expect(watchDurationUs(scenario, [], scenario.untilUs) / S).toBeCloseTo(viewerUs / S, 0);
 });
 
 test('a run that ends by itself is not over before, and one that awaits an event hurries less', () => {
   const draining = { ...scenario, stopWhenDrained: true };
-  expect(isOver(draining, progressOf(draining, [], 50 * S), 50 * S)).toBe(false);
+  expect(isStoryOver(draining, progressOf(draining, [], 50 * S), 50 * S)).toBe(false);
   const waiting = {
     ...scenario,
     beats: [{ id: 'led', on: { kind: 'ts.led' as const, nth: 1 }, caption: 'Led.' }],
   };
-  expect(quietStretchOf(waiting, progressOf(waiting, [], S))[0]?.rate).toBeCloseTo(1.6);
+  expect(fastForwardOf(waiting, progressOf(waiting, [], S))[0]?.rate).toBeCloseTo(1.6);
 });

@@ -2,11 +2,11 @@ import type { MarkRow } from '../../model/series.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { lettersOf } from '../strings/format.ts';
+import { widthInLetters } from '../strings/format.ts';
 import { writtenCaptions } from './narrate.ts';
-import { rateAt, type Stretch } from './pace.ts';
+import { rateAt, type SpeedRange } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
-import { plainOf } from './markup.ts';
+import { stripMarkup } from './markup.ts';
 
 /** The shortest time for which a caption is shown. Like the other durations here, it is real time, in µs. */
 const READ_MIN_US = 3 * US_PER_S;
@@ -21,11 +21,11 @@ const BLIND_SPEED_MAX = 16;
 
 /** Returns the real time needed to read a sentence, in µs, at about 200 words a minute. */
 export function readingUs(words: string): number {
-  return Math.max(READ_MIN_US, lettersOf(plainOf(words)) * READ_LETTER_US);
+  return Math.max(READ_MIN_US, widthInLetters(stripMarkup(words)) * READ_LETTER_US);
 }
 
 /** Returns the captions' times as far as the scenario alone gives them. A caption that waits for an event has null. */
-export function writtenTimesOf({ beats }: ScenarioDoc): CaptionTimes {
+export function writtenCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
   const at = beats.map(({ on }) => ('at' in on ? on.at : null));
   return { at, reached: at.includes(null) ? -1 : Infinity };
 }
@@ -42,7 +42,7 @@ export function readingPaceOf(
   now: SimTime,
   rate: number,
   shownFrom: SimTime = 0,
-): Stretch[] {
+): SpeedRange[] {
   if (times.reached <= now) return [{ from: 0, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   const to = Math.min(times.reached, ...times.at.flatMap((at) => (at !== null && at > now ? at : [])));
   if (to === Infinity) return [];
@@ -55,7 +55,7 @@ export function readingPaceOf(
 }
 
 /** How far playback has got through a story's captions and commands. */
-export interface Progress {
+export interface StoryProgress {
   /** The time by which the newest caption has been read, and the newest command watched. */
   readonly seenAt: SimTime;
   /** The time of the next command or timed caption; null if there is none. */
@@ -68,7 +68,7 @@ export function progressOf(
   marks: readonly MarkRow[],
   now: SimTime,
   shownFrom: SimTime = 0,
-): Progress {
+): StoryProgress {
   const captions = writtenCaptions(scenario, marks, now, Infinity);
   const { at = 0, words = '' } = captions.at(-1) ?? {};
   const done = scenario.commands.findLast((command) => command.at <= now)?.at ?? 0;
@@ -90,18 +90,18 @@ export function progressOf(
  * True if all of a story's captions and commands have been shown. Always false for a run that ends by itself, whose result is known only at
  * its end.
  */
-export function isOver(
+export function isStoryOver(
   scenario: ScenarioDoc,
-  { seenAt, nextAt, awaitsEvent }: Progress,
+  { seenAt, nextAt, awaitsEvent }: StoryProgress,
   now: SimTime,
 ): boolean {
   return !scenario.stopWhenDrained && nextAt === null && !awaitsEvent && now >= seenAt;
 }
 
 /** Returns the range to fast-forward: from the end of the current caption or command to the script's next one. */
-export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stretch[] {
+export function fastForwardOf(scenario: ScenarioDoc, progress: StoryProgress): SpeedRange[] {
   const { seenAt: from, nextAt, awaitsEvent } = progress;
-  if (isOver(scenario, progress, from)) return [];
+  if (isStoryOver(scenario, progress, from)) return [];
   const to = nextAt === null ? scenario.untilUs : nextAt - BEFORE_US * scenario.rate;
   const needed = (to - from) / QUIET_US;
   const rate = awaitsEvent || nextAt === null ? Math.min(needed, BLIND_SPEED_MAX * scenario.rate) : needed;
@@ -110,7 +110,7 @@ export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stret
 }
 
 /** How long a story takes to watch, in µs, given the marks of its whole run. */
-export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
+export function watchDurationUs(scenario: ScenarioDoc, marks: readonly MarkRow[], endAt: SimTime): number {
   const times = {
     at: writtenCaptions(scenario, marks, endAt, Infinity).map(({ at }) => at),
     reached: Infinity,
@@ -118,10 +118,10 @@ export function watchingUs(scenario: ScenarioDoc, marks: readonly MarkRow[], end
   let viewerUs = 0;
   for (let now = 0; now < endAt;) {
     const progress = progressOf(scenario, marks, now);
-    if (isOver(scenario, progress, now)) break;
+    if (isStoryOver(scenario, progress, now)) break;
     const pace = [
       ...readingPaceOf(scenario, marks, times, now, scenario.rate),
-      ...quietStretchOf(scenario, progress),
+      ...fastForwardOf(scenario, progress),
     ];
     const edges = [endAt, progress.seenAt, progress.nextAt ?? endAt, ...pace.map(({ to }) => to)];
     const next = Math.min(...edges.filter((edge) => edge > now));

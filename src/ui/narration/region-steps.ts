@@ -2,17 +2,17 @@ import type { ActionOf } from '../../model/command.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { all, expected, first, ifFound } from './evidence.ts';
-import type { Evidence, Found, Step } from './evidence.ts';
+import { allEvents, expectedStep, firstEvent, stepIfFound } from './evidence.ts';
+import type { Evidence, TimedEvent, Step } from './evidence.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
-export function splitOf({ region }: ActionOf['splitRegion'], evidence: Evidence) {
-  const proposed = first(evidence, 'region.split-proposed', (event) => event.region === region);
+export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: Evidence) {
+  const proposed = firstEvent(evidence, 'region.split-proposed', (event) => event.region === region);
   const fresh = proposed?.newRegion ?? 0;
-  const cut = first(
+  const cut = firstEvent(
     evidence,
     'region.updated',
     (event) => event.region === fresh && event.reason === 'split-new',
@@ -21,23 +21,23 @@ export function splitOf({ region }: ActionOf['splitRegion'], evidence: Evidence)
   return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected, elected?.store) };
 }
 
-export function mergeOf({ region }: ActionOf['mergeRegion'], evidence: Evidence) {
-  const frozen = first(
+export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: Evidence) {
+  const frozen = firstEvent(
     evidence,
     'region.updated',
     (event) => event.region === region && event.reason === 'prepare-merge',
   );
-  const closed = first(evidence, 'region.merge-committed', (event) => event.source === region);
+  const closed = firstEvent(evidence, 'region.merge-committed', (event) => event.source === region);
   return { frozen, closed, ready: readyAfter(evidence, closed?.region ?? 0, closed) };
 }
 
-export function transferOf({ region, store }: ActionOf['transferLeader'], evidence: Evidence) {
-  const told = first(
+export function transferEventsOf({ region, store }: ActionOf['transferLeader'], evidence: Evidence) {
+  const told = firstEvent(
     evidence,
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
   );
-  const asks = first(
+  const asks = firstEvent(
     evidence,
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'candidate',
@@ -47,36 +47,39 @@ export function transferOf({ region, store }: ActionOf['transferLeader'], eviden
 }
 
 export function splitSteps(action: ActionOf['splitRegion'], evidence: Evidence): Step[] {
-  const { proposed, cut, elected, ready } = splitOf(action, evidence);
+  const { proposed, cut, elected, ready } = splitEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expected(steps.proposed, proposed),
-    expected(steps.cut(cut?.store ?? null), cut),
-    expected(elected === undefined ? steps.newElects : steps.elects(elected.region, elected.store), elected),
-    expected(steps.takesWrites, ready),
+    expectedStep(steps.proposed, proposed),
+    expectedStep(steps.cut(cut?.store ?? null), cut),
+    expectedStep(
+      elected === undefined ? steps.newElects : steps.elects(elected.region, elected.store),
+      elected,
+    ),
+    expectedStep(steps.takesWrites, ready),
     ...capturesFollow(evidence, proposed?.newRegion ?? 0, elected),
   ];
 }
 
 export function mergeSteps(action: ActionOf['mergeRegion'], evidence: Evidence): Step[] {
-  const { frozen, closed, ready } = mergeOf(action, evidence);
+  const { frozen, closed, ready } = mergeEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expected(steps.frozen(action.region), frozen),
-    expected(steps.seamCloses, closed),
-    expected(steps.takesWrites, ready),
+    expectedStep(steps.frozen(action.region), frozen),
+    expectedStep(steps.seamCloses, closed),
+    expectedStep(steps.takesWrites, ready),
     ...capturesFollow(evidence, closed?.region ?? 0, closed),
   ];
 }
 
 export function transferSteps(action: ActionOf['transferLeader'], evidence: Evidence): Step[] {
-  const { told, asks, elected, ready } = transferOf(action, evidence);
+  const { told, asks, elected, ready } = transferEventsOf(action, evidence);
   const { steps } = say.story;
   return [
-    expected(steps.campaignNow, told),
-    expected(steps.asksForVotes, asks),
-    expected(steps.leads, elected),
-    expected(ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps, ready),
+    expectedStep(steps.campaignNow, told),
+    expectedStep(steps.asksForVotes, asks),
+    expectedStep(steps.leads, elected),
+    expectedStep(ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps, ready),
     ...capturesFollow(evidence, action.region, elected),
   ];
 }
@@ -85,7 +88,7 @@ export function transferSteps(action: ActionOf['transferLeader'], evidence: Evid
  * Returns the text of the step about a new leader's hybrid clock. The leader advances the clock only if it is behind the Region's largest
  * timestamp, and then to just past that.
  */
-function clockStep({ store, maxTs, clock }: Found<'ts.led'>, { experiment }: Evidence): string {
+function clockStep({ store, maxTs, clock }: TimedEvent<'ts.led'>, { experiment }: Evidence): string {
   const { steps } = say.story;
   if (clock <= maxTs) return steps.clockBehind;
   const wasAhead = experiment?.before?.clocks.some(([id, ts]) => id === store && ts > maxTs) === true;
@@ -95,27 +98,27 @@ function clockStep({ store, maxTs, clock }: Found<'ts.led'>, { experiment }: Evi
 /** Returns the protocol steps of adding, removing or moving a replica. */
 export function membershipSteps({ region }: { readonly region: RegionId }, evidence: Evidence): Step[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
-  const changed = first(
+  const changed = firstEvent(
     evidence,
     'region.updated',
     (event) => ofRegion(event) && event.reason === 'conf-change',
   );
   const { steps } = say.story;
   return [
-    expected(steps.membershipChanges, changed),
-    ...ifFound(steps.snapshotSent, first(evidence, 'raft.snapshot-sent', ofRegion)),
-    expected(steps.done, first(evidence, 'pd.operator-finished', ofRegion)),
+    expectedStep(steps.membershipChanges, changed),
+    ...stepIfFound(steps.snapshotSent, firstEvent(evidence, 'raft.snapshot-sent', ofRegion)),
+    expectedStep(steps.done, firstEvent(evidence, 'pd.operator-finished', ofRegion)),
   ];
 }
 
 /** Returns the event in which PD cancelled the operator that the command created, if PD did. */
-export function cancellationOf(evidence: Evidence): Found<'pd.operator-cancelled'> | undefined {
-  const created = first(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
-  return first(evidence, 'pd.operator-cancelled', ({ operator }) => operator === created?.operator);
+export function operatorCancellation(evidence: Evidence): TimedEvent<'pd.operator-cancelled'> | undefined {
+  const created = firstEvent(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
+  return firstEvent(evidence, 'pd.operator-cancelled', ({ operator }) => operator === created?.operator);
 }
 
 function leaderOf(evidence: Evidence, region: RegionId, store?: StoreId) {
-  return first(
+  return firstEvent(
     evidence,
     'raft.role-changed',
     (event) => event.region === region && event.role === 'leader' && event.store === (store ?? event.store),
@@ -129,9 +132,9 @@ function readyAfter(
   after: { readonly at: SimTime } | undefined,
   store?: StoreId,
 ) {
-  const test = (event: Found<'ts.synced' | 'ts.led'>) =>
+  const test = (event: TimedEvent<'ts.synced' | 'ts.led'>) =>
     event.region === region && event.store === (store ?? event.store) && event.at >= (after?.at ?? Infinity);
-  return first(evidence, 'ts.led', test) ?? first(evidence, 'ts.synced', test);
+  return firstEvent(evidence, 'ts.led', test) ?? firstEvent(evidence, 'ts.synced', test);
 }
 
 function capturesFollow(
@@ -140,13 +143,13 @@ function capturesFollow(
   after: { readonly at: SimTime } | undefined,
 ): Step[] {
   if (evidence.frame.changefeeds.length === 0) return [];
-  const scans = all(
+  const scans = allEvents(
     evidence,
     'cdc.initialized',
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
-  const asked = first(evidence, 'cdc.subscribed', ({ requestId }) => requestId === last?.requestId);
-  const step = expected(say.story.steps.capturesFollow, last);
+  const asked = firstEvent(evidence, 'cdc.subscribed', ({ requestId }) => requestId === last?.requestId);
+  const step = expectedStep(say.story.steps.capturesFollow, last);
   return [asked === undefined ? step : { ...step, beganAt: asked.at }];
 }

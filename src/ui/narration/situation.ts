@@ -1,31 +1,31 @@
-import { isDeadEnd, linkOf, tellWait, waitsOf } from '../../model/cause.ts';
+import { blocksUntilAction, innermostChainLink, describeWait, waitsOf } from '../../model/cause.ts';
 import type { Cause, Wait } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-words.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import { heldBackWords } from './design-effects.ts';
+import { heldBackViewsText } from './design-effects.ts';
 import { markNames } from './markup.ts';
-import { readsTrouble } from './trouble.ts';
+import { readsTroubleText } from './trouble.ts';
 
 /** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
-export function lastingTrouble(frame: Frame, told?: Action): string | null {
-  const waits = waitsOf(frame.outcome).filter(({ cause }) => isDeadEnd(cause));
-  return gravest(waits, frame, told) ?? pdTrouble(frame);
+export function lastingTroubleText(frame: Frame, told?: Action): string | null {
+  const waits = waitsOf(frame.outcome).filter(({ cause }) => blocksUntilAction(cause));
+  return gravest(waits, frame, told) ?? pdTroubleText(frame);
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
-export function pdTrouble(frame: Frame): string | null {
+export function pdTroubleText(frame: Frame): string | null {
   const { pdCause } = frame;
-  if (pdCause === null || !isDeadEnd(pdCause)) return null;
+  if (pdCause === null || !blocksUntilAction(pdCause)) return null;
   return say.story.situations.noPd(
-    linkOf(pdCause, 'via.pd-majority') !== undefined,
-    tellOnStage(pdCause.says, frame),
+    innermostChainLink(pdCause, 'via.pd-majority') !== undefined,
+    describeCause(pdCause.says, frame),
   );
 }
 
@@ -33,16 +33,16 @@ export function pdTrouble(frame: Frame): string | null {
  * Describes what waits, why, and until what; null if no wait lasts long enough to be read. `told` is the action that the sentence has just
  * named.
  */
-export function presentTrouble(frame: Frame, told?: Action): string | null {
+export function presentTroubleText(frame: Frame, told?: Action): string | null {
   const waits = waitsOf(frame.outcome);
   if (waits.length === 0) return null;
   const lasting = waits.filter(({ cause }) => !isPassing(cause, told));
-  return lastingTrouble(frame, told) ?? gravest(lasting, frame, told) ?? heldBackWords(told, frame);
+  return lastingTroubleText(frame, told) ?? gravest(lasting, frame, told) ?? heldBackViewsText(told, frame);
 }
 
-/** Like `presentTrouble`, for a wait that has outlasted its experiment. By then even a wait for an ordinary recovery step is reported. */
-export function overdueTrouble(frame: Frame, told: Action): string | null {
-  return presentTrouble(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
+/** Like `presentTroubleText`, for a wait that has outlasted its experiment. By then even a wait for an ordinary recovery step is reported. */
+export function overdueTroubleText(frame: Frame, told: Action): string | null {
+  return presentTroubleText(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
 }
 
 /**
@@ -63,7 +63,7 @@ export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
   // Writes that fail are worse than anything that only waits.
   const refusal = waits.find(({ refused }) => refused);
-  if (refusal !== undefined) return markNames(tellOnStage(tellWait(refusal), frame));
+  if (refusal !== undefined) return markNames(describeCause(describeWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
   // Skip a client that something else has stopped: it would read as the action's effect, and hide the real effect.
   const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
@@ -71,7 +71,7 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
   return (
     clientWords(wait, frame, own !== undefined) ??
     commonWords(wait, frame, own !== undefined) ??
-    markNames(tellOnStage(own === undefined ? tellWait(wait) : tellEnd(wait), frame))
+    markNames(describeCause(own === undefined ? describeWait(wait) : tellEnd(wait), frame))
   );
 }
 
@@ -91,7 +91,7 @@ function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
 function tellEnd(wait: Wait): WaitStatement {
   const { says, end } = wait.cause;
   const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
-  return isNews || end === 'step' ? tellWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
+  return isNews || end === 'step' ? describeWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
 }
 
 function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
@@ -103,16 +103,16 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
  * has no write that could wait.
  */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
-  if (what[0] === 'waiter.reader') return isRootTold ? readsTrouble(frame.outcome) : null;
+  if (what[0] === 'waiter.reader') return isRootTold ? readsTroubleText(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
-  return isRootTold ? words.sendsNothing : words.noClient(tellOnStage(cause.says, frame));
+  return isRootTold ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
 }
 
 /** Returns the special sentence for one of the most common waits; null for any other wait. */
 function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
-  const root = markNames(tellOnStage(cause.says, frame));
+  const root = markNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
@@ -122,15 +122,15 @@ function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
   const isProcessTold = isRootTold && cause.fault === null;
   if (isProcessTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
-  if (!isDeadEnd(cause)) return null;
+  if (!blocksUntilAction(cause)) return null;
   if (first === 'via.replicas') return words.mergeWaits(root);
   if (first === 'via.majority' && regions.length > 0)
     return words.noMajority(regions.length, upstreamRegions(frame.regions).length, root);
-  return linkOf(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, root);
+  return innermostChainLink(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, root);
 }
 
 /** Describes a disaster and the recovery from it as one event, however many processes went down; null if there was none. */
-export function recoveryWords({ recovery }: Frame): string | null {
+export function disasterRecoveryText({ recovery }: Frame): string | null {
   if (recovery === null) return null;
   const words = say.story.recovery;
   const { way, rpoMs, rtoMs, lostTxns, tornTxns } = recovery;

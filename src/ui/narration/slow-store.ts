@@ -1,11 +1,11 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import type { WayOut } from './ways-out.ts';
+import type { RepairButton } from './ways-out.ts';
 
 interface SlowStoreNote {
   readonly words: string;
-  readonly ways: readonly WayOut[];
+  readonly ways: readonly RepairButton[];
   /** The id of the slow-disk fault, if that fault is too mild for PD to react. */
   readonly fault?: string;
 }

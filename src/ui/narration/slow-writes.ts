@@ -1,6 +1,6 @@
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import type { Stop } from '../../scenario/library/lessons/step.ts';
-import type { Stretch } from './pace.ts';
+import type { LessonStop } from '../../scenario/library/lessons/step.ts';
+import type { SpeedRange } from './pace.ts';
 
 /** A healthy write is answered within this time. */
 const WRITE_US = 4_000;
@@ -9,7 +9,7 @@ const FIRST_RATE = 1 / 3_000;
 const LATER_RATE = 1 / 1_500;
 
 /** Returns a slow-motion range for each `put`: at the story's speed a write would be over in two frames. */
-export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
+export function writeSlowMotion(commands: readonly ScenarioCommand[]): SpeedRange[] {
   return commands
     .filter((command) => command.do === 'put')
     .map(({ at }, nth) => ({
@@ -23,6 +23,6 @@ export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
 const MESSAGE_RATE = 1 / 1_500;
 
 /** Returns the slow-motion ranges that a lesson's stops ask for. */
-export function slowMessages(stops: readonly Stop[]): Stretch[] {
+export function lessonSlowMotion(stops: readonly LessonStop[]): SpeedRange[] {
   return stops.flatMap(({ slowMotion }) => (slowMotion ? { ...slowMotion, rate: MESSAGE_RATE } : []));
 }

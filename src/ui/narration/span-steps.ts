@@ -1,8 +1,8 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { expected, first, hasHappened, only } from './evidence.ts';
-import type { Evidence, Found, Step } from './evidence.ts';
+import { expectedStep, firstEvent, hasHappened, filterEvidence } from './evidence.ts';
+import type { Evidence, TimedEvent, Step } from './evidence.ts';
 import { takeoverSteps } from './outage-steps.ts';
 
 /** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */
@@ -11,14 +11,14 @@ import { takeoverSteps } from './outage-steps.ts';
  * Finds the events in which the span began to move, and in which the target capture took it over. The spans of a lost capture start from
  * `Absent`, so they do not match.
  */
-export function moveOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence) {
+export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
-  const began = first(
+  const began = firstEvent(
     evidence,
     'span.state-changed',
     ({ from, to, secondary }) => from === 'Replicating' && to === 'Prepare' && isTarget(secondary),
   );
-  const done = first(
+  const done = firstEvent(
     evidence,
     'span.state-changed',
     ({ span, to, primary }) => span === began?.span && to === 'Replicating' && isTarget(primary),
@@ -27,7 +27,7 @@ export function moveOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence)
 }
 
 export function moveSteps(action: ActionOf['moveSpan'], evidence: Evidence): Step[] {
-  const { began, done } = moveOf(action, evidence);
+  const { began, done } = spanMoveEventsOf(action, evidence);
   if (began === undefined) return [];
   return stepsOf(
     evidence,
@@ -35,18 +35,18 @@ export function moveSteps(action: ActionOf['moveSpan'], evidence: Evidence): Ste
   );
 }
 
-export function joinSteps(_: unknown, evidence: Evidence): Step[] {
-  const registered = first(evidence, 'capture.registered');
+export function captureJoinSteps(_: unknown, evidence: Evidence): Step[] {
+  const registered = firstEvent(evidence, 'capture.registered');
   return [
-    expected(say.story.steps.registers, registered),
+    expectedStep(say.story.steps.registers, registered),
     ...stepsOf(evidence, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
   ];
 }
 
 /** Returns a sentence if the balancer has moved the span on to another capture since; else null. */
-export function spanNews(action: Action, evidence: Evidence): string | null {
+export function spanMovedOnText(action: Action, evidence: Evidence): string | null {
   if (action.do !== 'moveSpan') return null;
-  const { done } = moveOf(action, evidence);
+  const { done } = spanMoveEventsOf(action, evidence);
   if (!hasHappened(done, evidence) || evidence.frame.at < done.at) return null;
   const holders = evidence.frame.captures.filter(({ spans }) =>
     spans.some(({ changefeed, span }) => changefeed === done.changefeed && span === done.span),
@@ -57,8 +57,8 @@ export function spanNews(action: Action, evidence: Evidence): string | null {
     : say.story.movedOn(say.story.process(holder.process));
 }
 
-function stepsOf(evidence: Evidence, isOwn: (change: Found<'span.state-changed'>) => boolean): Step[] {
-  const own = only(evidence, ({ at, event }) =>
+function stepsOf(evidence: Evidence, isOwn: (change: TimedEvent<'span.state-changed'>) => boolean): Step[] {
+  const own = filterEvidence(evidence, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
   return takeoverSteps(own, 0, []);

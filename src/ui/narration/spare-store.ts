@@ -11,7 +11,7 @@ export function idleStoreOf(frame: Frame): StoreId | null {
 }
 
 /** Describes what has become of an added store; null after any other action. */
-export function storeNews(actions: readonly Action[], frame: Frame): string | null {
+export function addedStoreText(actions: readonly Action[], frame: Frame): string | null {
   const store = newestStoreOf(frame);
   const isAdded = actions.at(-1)?.do === 'addStore';
   if (store === undefined || !(isAdded || letsPdBalance(actions.slice(-2)))) return null;

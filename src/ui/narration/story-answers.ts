@@ -1,11 +1,11 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say } from '../strings/index.ts';
-import { ANSWER_KINDS } from '../subjects/kinds.ts';
-import type { Measured } from '../subjects/sides.ts';
-import type { Ask } from '../subjects/subject.ts';
+import { ENDING_TRACE_KINDS } from '../subjects/kinds.ts';
+import type { MeasuredRun } from '../subjects/sides.ts';
+import type { TraceFetcher } from '../subjects/subject.ts';
 
-type Answer = (run: Measured, events: readonly TraceEvent[]) => string | null;
+type Answer = (run: MeasuredRun, events: readonly TraceEvent[]) => string | null;
 
 const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
   'h9-cas-order': (_, events) => lockWords(events),
@@ -31,10 +31,10 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
  * Returns the sentence that answers a story's title, for the few stories in which neither the picture nor the design's result does; else
  * null.
  */
-export async function storyAnswer(run: Measured, ask: Ask): Promise<string | null> {
+export async function storyAnswer(run: MeasuredRun, ask: TraceFetcher): Promise<string | null> {
   const answer = ANSWERS[run.scenario.id];
   if (answer === undefined) return null;
-  const kinds = ANSWER_KINDS[run.scenario.id];
+  const kinds = ENDING_TRACE_KINDS[run.scenario.id];
   const filter = { before: run.frame.at, limit: Infinity, region: null, process: null, text: '' };
   const records = kinds === undefined ? [] : (await ask({ ...filter, kinds })).records;
   return answer(

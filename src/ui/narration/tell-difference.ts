@@ -1,5 +1,5 @@
 import type { Effect } from '../../model/outcome.ts';
-import { isOfFirstPair, PAIRS } from '../../model/outcome.ts';
+import { usesFirstPairOnly, PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import { readerClause } from '../../model/tell-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
@@ -7,7 +7,7 @@ import { say, tell } from '../strings/index.ts';
 const CLAUSES_MAX = 3;
 
 /** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */
-export function tellDifference(
+export function describeDifference(
   effects: readonly Effect[],
   who: 'variant' | 'edit',
   isTooSoon = false,
@@ -16,8 +16,8 @@ export function tellDifference(
   if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
   const worse = effects.filter(({ a, b }) => b > a);
   const better = effects.filter(({ a, b }) => b < a);
-  const isRepeated = !effects.some(isOfFirstPair);
-  const pairs = isRepeated && who === 'variant' ? PAIRS : null;
+  const isRepeated = !effects.some(usesFirstPairOnly);
+  const pairs = isRepeated && who === 'variant' ? PAIRS_TO_CONFIRM : null;
   return worse.length === 0
     ? words.verdict(words.who[who], false, pairs, listOf(better), null)
     : words.verdict(words.who[who], true, pairs, listOf(worse), better.length === 0 ? null : listOf(better));

@@ -2,7 +2,7 @@ import type { ImportedCounts } from '../../model/imported-counts.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RehearsalProgress, RehearsalSpec } from '../../model/rehearsal.ts';
-import { tellOpenGaps } from '../../model/tell-outcome.ts';
+import { describeOpenGaps } from '../../model/tell-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rehearsesRestart } from '../../scenario/document/imported.ts';
@@ -10,14 +10,14 @@ import { stoppedRegions, storeZones } from '../base/lookup.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import {
-  countOf,
-  plannedOf,
+  realRegionCount,
+  plannedStepCount,
   realStoreName,
   upstreamStores,
   withRealIds,
   withRealRegions,
 } from '../subjects/imported.ts';
-import { pdTrouble } from './situation.ts';
+import { pdTroubleText } from './situation.ts';
 import type { Sentence } from './tell-episode.ts';
 import { troubleOf } from './trouble.ts';
 
@@ -30,7 +30,7 @@ const TOLERANCE = 0.1;
  * Describes what is unavailable in an imported cluster and how far its planned change has got; null while there is nothing to say. Only the
  * present frame is used, so the text is true whatever the user has done.
  */
-export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | null {
+export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Sentence | null {
   const { census: counts, rehearsal } = frame;
   if (counts === null) return null;
   const change =
@@ -40,7 +40,7 @@ export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | nu
   const parts = [
     tellOutage(scenario, frame, counts, change !== null),
     change,
-    change === null ? pdTrouble(frame) : null,
+    change === null ? pdTroubleText(frame) : null,
     // A stall of writes is already described by `tellOutage`.
     frame.outcome.service.stalled ? null : (troubleOf(frame.outcome)?.words ?? null),
   ];
@@ -79,15 +79,15 @@ function tellOutage(
       );
   const isDown = away.every(({ health }) => health === 'down');
   const cause = away.length === 0 ? null : words.away(who, (isWhole ? zones : away).length, isDown);
-  const all = countOf(scenario, stopped);
-  const lost = countOf(
+  const all = realRegionCount(scenario, stopped);
+  const lost = realRegionCount(
     scenario,
     stopped.filter(({ hasMajority }) => !hasMajority),
   );
   if (all > 0) return words.standStill(cause, all, regions, lost);
   // Every Region may work while a client cannot reach it.
   if (frame.outcome.service.stalled)
-    return tellOpenGaps(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
+    return describeOpenGaps(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.
   if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
@@ -98,7 +98,7 @@ function tellOutage(
 function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): string | null {
   const words = say.imported;
   const { leaving, done, doneAt, obstacle } = counts;
-  const planned = plannedOf(scenario, counts);
+  const planned = plannedStepCount(scenario, counts);
   if (planned === 0) return null;
   const who = namesOf(
     scenario,
@@ -106,7 +106,7 @@ function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCount
   );
   if (done === planned) return words.emptied(who, leaving.length, planned, doneAt);
   if (frame.run !== 'running' && obstacle === null) return words.notEmptied(who, planned - done, planned);
-  const why = pdTrouble(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
+  const why = pdTroubleText(frame) ?? (obstacle && words.because(withRealIds(tell(obstacle), scenario)));
   return why === null
     ? words.emptying(who, leaving.length, percentOf(done, planned), planned)
     : `${words.stalledEmptying(who, planned - done)}${say.story.space}${why}`;
@@ -122,7 +122,7 @@ function tellRehearsal(
   const words = say.imported;
   const { state, moved, dropped, restarted, bytes, crossZoneBytes, lastAt } = progress;
   const isRestart = rehearsesRestart(scenario);
-  const planned = plannedOf(scenario, counts);
+  const planned = plannedStepCount(scenario, counts);
   const done = isRestart ? restarted : moved + dropped;
   const kept = upstreamStores(frame).flatMap(({ id, service }) =>
     service === 'Up' && scenario.cluster.stores[id - 1]?.offline === true && frame.at >= US_PER_S ? id : [],
@@ -146,7 +146,7 @@ function tellRehearsal(
   if (state === 'stalled') {
     const { obstacle } = counts;
     const why = obstacle === null ? words.waits : words.because(withRealIds(tell(obstacle), scenario));
-    return said(stays, words.stalled(done, planned, isRestart), pdTrouble(frame) ?? why);
+    return said(stays, words.stalled(done, planned, isRestart), pdTroubleText(frame) ?? why);
   }
   if (frame.run !== 'running') return words.unfinished(frame.at * speedup, done, planned, isRestart);
   return said(

@@ -1,13 +1,13 @@
-import type { ExperimentSpec, ExperimentState, OwnWrite } from '../../model/experiment.ts';
+import type { ExperimentSpec, ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { episodeAt, episodesOf } from './episode.ts';
-import { plainOf } from './markup.ts';
+import { stripMarkup } from './markup.ts';
 import { narrate } from './narrate.ts';
 import type { Narrative } from './narrate.ts';
-import { tracedFrom } from './script.ts';
+import { traceNarrationStart } from './script.ts';
 import { ownWriteAt } from './write-steps.ts';
 
 /** The part of an engine that a narrator needs. */
@@ -16,9 +16,9 @@ interface Run {
   readonly at: SimTime;
   frame(): Frame;
   marks(): readonly MarkRow[];
-  followCommand?(write: OwnWrite['write']): {
+  followCommand?(write: CommandWriteProgress['write']): {
     advance(until: SimTime, itemsMax: number): boolean;
-    readonly followed: OwnWrite;
+    readonly followed: CommandWriteProgress;
   };
   experiment(spec: ExperimentSpec): {
     advance(until: SimTime, itemsMax: number): boolean;
@@ -28,7 +28,7 @@ interface Run {
 }
 
 /** For tests: what the story view says of a run at its cursor, without a page or a worker. */
-export function toldOf(
+export function narrateRun(
   run: Run,
   original: ScenarioDoc,
   aheadUs = 400_000,
@@ -49,12 +49,12 @@ export function toldOf(
     scenario,
     commands,
     marks: run.marks(),
-    tracedFrom: tracedFrom(original, scenario, commands),
+    tracedFrom: traceNarrationStart(original, scenario, commands),
     episode,
     experiment,
     followed: null,
     ownWrite: follower?.followed ?? null,
   };
   const narrative = narrate(state, run.frame(), now);
-  return { ...narrative, plain: plainOf(narrative.words), experiment };
+  return { ...narrative, plain: stripMarkup(narrative.words), experiment };
 }

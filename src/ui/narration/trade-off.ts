@@ -1,8 +1,8 @@
 import { samePlain } from '../../base/same.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import {
-  flatnessOf,
-  hiddenBounds,
+  flatCurveReasonOf,
+  hiddenLowerBounds,
   isBeyondChance,
   isLowerBound,
   type PlottedId,
@@ -16,18 +16,18 @@ import { designOf } from '../../scenario/library/design-of.ts';
 import { DIALS, type Dial } from '../../scenario/trade-off/dials.ts';
 import { notesOn } from '../../scenario/trade-off/notes.ts';
 import { lengthOfRuns, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
-import { resultOfPoint, type PointAnswers } from '../../scenario/trade-off/report.ts';
+import { resultOfPoint, type PlanResults } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
 import { sideIdOf } from '../subjects/sides.ts';
-import { figureWords } from './figure-words.ts';
-import type { Contrast } from '../strings/en/trade-off.ts';
+import { formatFigure } from './figure-words.ts';
+import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 
 /** A trade-off's plan, the results computed so far, and the selected point. */
-export interface Curves {
+export interface TradeOffCurves {
   readonly plan: VaryPlan;
-  readonly answers: PointAnswers;
+  readonly answers: PlanResults;
   readonly chosen: PlannedPoint;
 }
 
@@ -37,14 +37,14 @@ export interface ShownPoint {
 }
 
 /** Returns the trade-off's points with their results, in the order of the x axis. */
-export function shownPoints({ plan, answers }: Curves): ShownPoint[] {
+export function shownPoints({ plan, answers }: TradeOffCurves): ShownPoint[] {
   return plan.values
     .flatMap((value) => plan.points.filter((point) => point.value === value))
     .map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
 }
 
 /** Returns the points at the selected value of the setting, one for each line of the plot. */
-export function chosenPoints(curves: Curves): ShownPoint[] {
+export function chosenPoints(curves: TradeOffCurves): ShownPoint[] {
   return shownPoints(curves).filter(({ point }) => point.value === curves.chosen.value);
 }
 
@@ -60,7 +60,7 @@ export function nameOfSetting({ dial, over: [path = ''] }: VaryPlan): string {
     : nameOfField(path) || path.replace(/^config\.|.*\.sink\./, '');
 }
 
-export function valueWords({ dial: id, values }: VaryPlan, value: string): string {
+export function formatSettingValue({ dial: id, values }: VaryPlan, value: string): string {
   const dial: Dial | null = id && DIALS[id];
   const label = dial?.labels?.[values.indexOf(value)] ?? value;
   return label.length > 24
@@ -86,43 +86,43 @@ export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, str
 }
 
 /** Formats a plotted value. Unlike in tables, zero is printed as "0". */
-export function amountWords(id: PlottedId, value: number | null): string {
-  return value === 0 ? '0' : figureWords(id, value);
+export function formatPlottedValue(id: PlottedId, value: number | null): string {
+  return value === 0 ? '0' : formatFigure(id, value);
 }
 
-export function pointFigureWords(id: PlottedId, result: PointResult | null): string {
+export function formatPointFigure(id: PlottedId, result: PointResult | null): string {
   if (result === null) return '…';
   const value = result.figures[id];
-  return `${isLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${amountWords(id, value)}`;
+  return `${isLowerBound(id, result.status) && value !== null ? '≥\u00a0' : ''}${formatPlottedValue(id, value)}`;
 }
 
-export function tellReason(reason: PointReason): string {
-  return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : withStageNames(tell(reason));
+export function describePointReason(reason: PointReason): string {
+  return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : withDisplayNames(tell(reason));
 }
 
-export function tellStatus({ status, why }: PointResult): string {
-  return [say.tradeOff.statuses[status], ...why.map(tellReason)].join(' ').trim();
+export function describePointStatus({ status, why }: PointResult): string {
+  return [say.tradeOff.statuses[status], ...why.map(describePointReason)].join(' ').trim();
 }
 
 /**
  * Describes the selected point of a trade-off. The text states values, never an optimum or a cause, since each point is one seed. A point
  * whose run is not ok is not compared.
  */
-export function tellTradeOff(curves: Curves): string {
+export function describeTradeOff(curves: TradeOffCurves): string {
   const { plan, chosen } = curves;
   const words = say.tradeOff;
   const all = chosenPoints(curves);
-  const value = marked`[[|${valueWords(plan, chosen.value)}]]`;
+  const value = marked`[[|${formatSettingValue(plan, chosen.value)}]]`;
   const opening = plan.dial
     ? words.dials[plan.dial].opening(value)
     : words.opening(nameOfSetting(plan), value);
   const result = all.find(({ point }) => point === chosen)?.result ?? null;
   if (result === null) return words.running(opening);
   if (result.status !== 'ok') {
-    const bounds = hiddenBounds(result, plan.figures).map((id) =>
-      words.bound(words.figures[id], pointFigureWords(id, result)),
+    const bounds = hiddenLowerBounds(result, plan.figures).map((id) =>
+      words.bound(words.figures[id], formatPointFigure(id, result)),
     );
-    const reasons = [...result.why.slice(0, 2).map(tellReason), ...bounds];
+    const reasons = [...result.why.slice(0, 2).map(describePointReason), ...bounds];
     return words.bad(opening, words.endings[result.status], reasons.slice(0, 3).join(' '));
   }
 
@@ -134,10 +134,12 @@ export function tellTradeOff(curves: Curves): string {
   return words.says(opening, [upper ?? [], lower ?? []].flat());
 }
 
-function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]): Contrast | null {
+function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]): MetricComparison | null {
   const [own, other] = points.flatMap(({ point, result }) => {
     const value = result?.figures[id] ?? null;
-    return value === null ? [] : { value, words: amountWords(id, value), line: nameOfLine(plan, point) };
+    return value === null
+      ? []
+      : { value, words: formatPlottedValue(id, value), line: nameOfLine(plan, point) };
   });
   if (own === undefined) return null;
   const gap =
@@ -162,7 +164,7 @@ interface Note {
   readonly offer?: { readonly label: string; readonly change: Partial<VaryRequest> } | undefined;
 }
 
-export function noteOnTradeOff(curves: Curves): Note {
+export function noteOnTradeOff(curves: TradeOffCurves): Note {
   const { plan, answers, chosen } = curves;
   const words = say.tradeOff;
   if (answers.includes(null))
@@ -179,7 +181,7 @@ export function noteOnTradeOff(curves: Curves): Note {
   const note =
     noteOnPoints(plan, all) ??
     (has('ignored') || has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
-  const sentences = [note?.words ?? [], cautions.map(tellReason)].flat();
+  const sentences = [note?.words ?? [], cautions.map(describePointReason)].flat();
   return { ...note, words: sentences.join(' ') || words.hint(chosen.run.seed), offer: note?.offer ?? offer };
 }
 
@@ -192,13 +194,13 @@ function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   const offer = all.some(needsTime) ? { label: words.longer, change: { until } } : undefined;
   for (const status of ['broken', 'unjudged', 'unfinished', 'degraded'] as const) {
     const values = all.flatMap(({ point, result }) =>
-      result?.status === status ? valueWords(plan, point.value) : [],
+      result?.status === status ? formatSettingValue(plan, point.value) : [],
     );
     if (values.length > 0)
       return { words: words.badAt([...new Set(values)], words.endings[status]), warns: status, offer };
   }
   const [reason] = all.flatMap(({ result }) => result?.why ?? []);
-  return reason === undefined ? null : { words: tellReason(reason) };
+  return reason === undefined ? null : { words: describePointReason(reason) };
 }
 
 /** Returns a note that the plot is flat, about the first line whose runs differ; null if any line shows an effect. */
@@ -208,7 +210,7 @@ function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null
     .filter(({ value }) => value === plan.values[0])
     .map((first) => ({
       name: nameOfLine(plan, first),
-      flat: flatnessOf(
+      flat: flatCurveReasonOf(
         all.flatMap(({ point, result }) => (point.line === first.line ? (result ?? []) : [])),
         plan.figures,
       ),
@@ -220,8 +222,8 @@ function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null
     return {
       words: words.flat[is](
         words.onLine(words.figures[id], name),
-        amountWords(id, least),
-        amountWords(id, most),
+        formatPlottedValue(id, least),
+        formatPlottedValue(id, most),
       ),
       offer:
         is === 'otherFigure'

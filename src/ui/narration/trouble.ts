@@ -2,10 +2,10 @@ import type { Outcome } from '../../model/outcome.ts';
 import { isStuck } from '../../model/outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
-export type Topic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
+export type TroubleTopic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
 
 export interface Trouble {
-  readonly topic: Topic;
+  readonly topic: TroubleTopic;
   readonly words: string;
 }
 
@@ -17,20 +17,20 @@ export function troubleOf(outcome: Outcome): Trouble | null {
   if (outcome.result === 'broken') return { topic: 'promise', words: say.outcome.troubles.broken };
   if (outcome.result !== 'degraded') return null;
   const { failed, failedReads } = outcome.service;
-  const found: readonly (readonly [Topic, string | null])[] = [
+  const found: readonly (readonly [TroubleTopic, string | null])[] = [
     ['service', stallWords(outcome)],
     ['delivery', deliveryWords(outcome)],
     ['data', damageWords(outcome)],
     ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
     ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
-    ['reads', readsTrouble(outcome)],
+    ['reads', readsTroubleText(outcome)],
   ];
   for (const [topic, words] of found) if (words !== null) return { topic, words };
   return null;
 }
 
 /** Describes the readers' trouble in a degraded run; null if readers have none, or if a violated guarantee takes precedence. */
-export function readsTrouble({ result, reads }: Outcome): string | null {
+export function readsTroubleText({ result, reads }: Outcome): string | null {
   if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck + reads.stopped === 0)
     return null;
   const { openGaps, stuck, failed } = reads;
@@ -42,7 +42,7 @@ export function readsTrouble({ result, reads }: Outcome): string | null {
 
 /** Appends the readers' trouble to a text, unless the text has it already. No other sentence covers readers. */
 export function withReadsTrouble(words: string, outcome: Outcome): string {
-  const reads = readsTrouble(outcome);
+  const reads = readsTroubleText(outcome);
   const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));
   if (reads === null || words.endsWith(reads) || isTold === true) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;

@@ -1,12 +1,12 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnLife } from '../../model/txn-life.ts';
-import { LIVES_FILTER, TxnLives } from '../../model/txn-lives.ts';
+import type { TxnTimeline } from '../../model/txn-life.ts';
+import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../../model/txn-lives.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say, tell } from '../strings/index.ts';
-import type { Ask } from '../subjects/subject.ts';
+import type { TraceFetcher } from '../subjects/subject.ts';
 
 /** A named transaction that has ended. */
-type Ended = TxnLife & { readonly name: string; readonly end: NonNullable<TxnLife['end']> };
+type Ended = TxnTimeline & { readonly name: string; readonly end: NonNullable<TxnTimeline['end']> };
 
 type Answer = (lives: readonly Ended[]) => readonly string[];
 
@@ -68,11 +68,11 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
 } satisfies Partial<Record<StoryId, Answer>>;
 
 /** Returns the sentences that answer the title of a story about named transactions; null for other stories. */
-export async function txnResult(story: string, now: SimTime, ask: Ask): Promise<string | null> {
+export async function txnResult(story: string, now: SimTime, ask: TraceFetcher): Promise<string | null> {
   const answer = ANSWERS[story];
   if (answer === undefined) return null;
-  const { records } = await ask({ ...LIVES_FILTER, before: now });
-  const lives = new TxnLives().upTo(now, records, null);
+  const { records } = await ask({ ...TXN_TIMELINE_FILTER, before: now });
+  const lives = new TxnTimelineReader().upTo(now, records, null);
   const sentences = answer(lives.filter((life): life is Ended => life.name !== null && life.end !== null));
   return sentences.length === 0 ? null : sentences.join(say.story.space);
 }

@@ -1,7 +1,7 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { say, tell } from '../strings/index.ts';
-import { all, expected, hasHappened } from './evidence.ts';
-import type { Evidence, Found, Step } from './evidence.ts';
+import { allEvents, expectedStep, hasHappened } from './evidence.ts';
+import type { Evidence, TimedEvent, Step } from './evidence.ts';
 
 type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'];
 
@@ -31,16 +31,16 @@ export function statementSteps(action: Statement, evidence: Evidence): Step[] {
     const found = answers.find((answer) => isOf(kind, answer));
     return found === undefined || kind === action.do || isFailure(found)
       ? []
-      : [expected(words[kind], found)];
+      : [expectedStep(words[kind], found)];
   });
   return [
     ...(action.do === 'txnBegin' ? [] : earlier),
-    expected(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
+    expectedStep(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
   ];
 }
 
 /** Describes the statements of one click (Make a transfer, Hold a row or Large transaction) as a single action; null for any other commands. */
-export function asOneTransaction(told: readonly Told[]): string | null {
+export function describeAsOneTxn(told: readonly Told[]): string | null {
   const [begin, update, commit, ...rest] = told.map(({ command }) => command);
   if (begin?.do !== 'txnBegin' || update?.do !== 'txnUpdate' || update.txn !== begin.txn) return null;
   const { txn, account, rows = 1, rowBytes = 0, to } = update;
@@ -54,7 +54,7 @@ export function asOneTransaction(told: readonly Told[]): string | null {
 }
 
 /** Describes the result of the last command if it is a transaction statement, else what became of the locks; '' if there is nothing to say. */
-export function txnNews(told: readonly Told[]): string {
+export function txnProgressText(told: readonly Told[]): string {
   const [first, last] = [told[0], told.at(-1)];
   if (first === undefined || last === undefined || last.evidence.frame.transactions === null) return '';
   const { command, evidence } = last;
@@ -90,9 +90,9 @@ function fateOfLocks(evidence: Evidence, isMove: boolean): string {
   const words = say.txn.fate;
   const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
     found.reduce((sum, { at, count }) => sum + (at <= evidence.now ? count : 0), 0);
-  const lost = countOf(all(evidence, 'txn.locks-lost'));
+  const lost = countOf(allEvents(evidence, 'txn.locks-lost'));
   const moved = (['split', 'transfer', 'merge'] as const).flatMap((why) => {
-    const count = countOf(all(evidence, 'txn.locks-moved', (event) => event.why === why));
+    const count = countOf(allEvents(evidence, 'txn.locks-moved', (event) => event.why === why));
     return count === 0 ? [] : [words[why](count)];
   });
   const told = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
@@ -104,18 +104,18 @@ function fateOfLocks(evidence: Evidence, isMove: boolean): string {
   return locks.some(({ startTs }) => isNamed(startTs)) ? words.kept : '';
 }
 
-function answersTo(txn: string, evidence: Evidence): Found<'client.answered'>[] {
-  return all(evidence, 'client.answered', ({ typed }) => typed.split(' ').includes(`txn=${txn}`));
+function answersTo(txn: string, evidence: Evidence): TimedEvent<'client.answered'>[] {
+  return allEvents(evidence, 'client.answered', ({ typed }) => typed.split(' ').includes(`txn=${txn}`));
 }
 
-function answerTo(action: Statement, evidence: Evidence): Found<'client.answered'> | undefined {
+function answerTo(action: Statement, evidence: Evidence): TimedEvent<'client.answered'> | undefined {
   return answersTo(action.txn, evidence).find((answer) => isOf(action.do, answer));
 }
 
-function isOf(kind: Statement['do'], { typed }: Found<'client.answered'>): boolean {
+function isOf(kind: Statement['do'], { typed }: TimedEvent<'client.answered'>): boolean {
   return typed.startsWith(`${kind} `);
 }
 
-function isFailure({ answer: [id] }: Found<'client.answered'>): boolean {
+function isFailure({ answer: [id] }: TimedEvent<'client.answered'>): boolean {
   return id === 'answer.txn-failed' || id === 'answer.txn-skipped';
 }

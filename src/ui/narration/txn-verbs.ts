@@ -6,11 +6,11 @@ import { isReader } from '../../model/reads.ts';
 import { recordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { wayBackOf } from '../base/playable.ts';
+import { rewindTargetOf } from '../base/playable.ts';
 import { say } from '../strings/index.ts';
 import { banksOf } from '../subjects/banks.ts';
 import type { Bank } from '../subjects/banks.ts';
-import { cannot, goingBack } from './verbs.ts';
+import { disabledVerb, rewindingVerb } from './verbs.ts';
 import type { TxnVerbId, Verb } from './verbs.ts';
 
 const IDS: readonly TxnVerbId[] = ['hold-row', 'large-txn'];
@@ -30,14 +30,14 @@ export function txnVerbs(
   const banks = banksOf(scenario);
   const [largest] = banks.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return [];
-  const wayBack = wayBackOf(frame);
-  if (wayBack !== null) return IDS.map((id) => goingBack(id, wayBack));
+  const wayBack = rewindTargetOf(frame);
+  if (wayBack !== null) return IDS.map((id) => rewindingVerb(id, wayBack));
   const client = frame.processes.find(
     ({ id, kind, cluster, health }) =>
       kind === 'client' && cluster === 'upstream' && health === 'up' && !isReader(id),
   );
-  if (client === undefined) return IDS.map((id) => cannot(id, say.txn.why.noClient));
-  const [hold, large] = [freeName('hold', commands), freeName('large', commands)];
+  if (client === undefined) return IDS.map((id) => disabledVerb(id, say.txn.why.noClient));
+  const [hold, large] = [unusedTxnName('hold', commands), unusedTxnName('large', commands)];
   const account = accountToHold(banks, commands, frame, region) ?? largest.first;
   const rows = Math.min(UPDATE_ROWS_MAX, largest.count);
   const rowBytes = Math.min(ROW_BYTES_MAX, Math.floor(LARGE_BYTES / rows));
@@ -62,7 +62,7 @@ export function txnVerbs(
   ];
 }
 
-export function freeName(stem: string, commands: readonly Action[]): string {
+export function unusedTxnName(stem: string, commands: readonly Action[]): string {
   const taken = new Set(commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : [])));
   let name = stem;
   for (let n = 2; taken.has(name); n++) name = `${stem}-${n}`;

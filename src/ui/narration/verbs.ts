@@ -4,13 +4,13 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
 import { rangesTouch } from '../../model/region.ts';
-import { wayBackOf } from '../base/playable.ts';
-import type { WayBack } from '../base/playable.ts';
+import { rewindTargetOf } from '../base/playable.ts';
+import type { RewindTarget } from '../base/playable.ts';
 import { processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Highlights } from './highlights.ts';
-import { cutOf, cutting } from '../base/cut-zones.ts';
+import { zoneCutFault, cutZoneAction } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
@@ -46,18 +46,18 @@ export type Verb = {
       /** Further actions of the same click: the same action for the other streaming clusters, or a transaction's further statements. */
       readonly also?: readonly Action[];
     }
-  | { readonly action: null; readonly why: string; readonly wayBack?: WayBack }
+  | { readonly action: null; readonly why: string; readonly wayBack?: RewindTarget }
 );
 
 export function nameOfVerb({ id, name }: Verb): string {
   return say.story.verbs.names[name ?? id];
 }
 
-export function cannot(id: VerbId, why: string): Verb {
+export function disabledVerb(id: VerbId, why: string): Verb {
   return { id, action: null, why, about: [] };
 }
 
-export function goingBack(id: VerbId, wayBack: WayBack): Verb {
+export function rewindingVerb(id: VerbId, wayBack: RewindTarget): Verb {
   return { id, action: null, why: say.story.verbs.why.backAt(wayBack.to), wayBack, about: [] };
 }
 
@@ -87,7 +87,7 @@ export function chosenRegion(
  * Returns the four default action buttons (verbs). `transfer` is the last leader transfer, which a second click on Move leader reverses.
  * With `willWait`, a Region that is busy or electing does not disable a button, because the click will wait for it.
  */
-export function verbsOf(
+export function defaultVerbs(
   frame: Frame,
   region: RegionRow | undefined,
   selection: EntityRef | null,
@@ -97,12 +97,12 @@ export function verbsOf(
   const { why } = say.story.verbs;
   const last = cutVerb(frame, selection) ?? killVerb(frame, selection);
   const ids = VERBS.map((id) => (id === 'kill' ? last.id : id));
-  const wayBack = wayBackOf(frame);
-  if (wayBack !== null) return ids.map((id) => goingBack(id, wayBack));
+  const wayBack = rewindTargetOf(frame);
+  if (wayBack !== null) return ids.map((id) => rewindingVerb(id, wayBack));
   const obstacleIn = (row: RegionRow) => (willWait ? null : obstacleOf(frame, row));
   const obstacle = region === undefined ? why.noRegion : obstacleIn(region);
   if (region === undefined || obstacle !== null)
-    return ids.map((id) => (id === last.id ? last : cannot(id, obstacle ?? '')));
+    return ids.map((id) => (id === last.id ? last : disabledVerb(id, obstacle ?? '')));
   const { target } = say.story.verbs;
   const regions = upstreamRegions(frame.regions);
   const neighbour =
@@ -118,7 +118,7 @@ export function verbsOf(
     .sort((a, b) => b.keys - a.keys);
   return [
     halved === undefined
-      ? cannot('split', why.tooFewKeys(region.id))
+      ? disabledVerb('split', why.tooFewKeys(region.id))
       : {
           id: 'split',
           action: { do: 'splitRegion', region: halved.id },
@@ -126,7 +126,7 @@ export function verbsOf(
           about: [refTo.region(halved.id)],
         },
     neighbour === undefined || neighbourObstacle !== null
-      ? cannot('merge', neighbourObstacle ?? '')
+      ? disabledVerb('merge', neighbourObstacle ?? '')
       : {
           id: 'merge',
           action: { do: 'mergeRegion', region: region.id, target: neighbour.id },
@@ -134,7 +134,7 @@ export function verbsOf(
           about: [...about, refTo.region(neighbour.id)],
         },
     heir === undefined
-      ? cannot('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
+      ? disabledVerb('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
       : {
           id: 'move',
           action: { do: 'transferLeader', region: region.id, store: heir },
@@ -191,8 +191,8 @@ function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   const readers = frame.reads?.readers ?? [];
   const az = (readers.find(({ process }) => process === processOf(selection, frame)) ?? readers[0])?.az;
   if (az === undefined || frame.captures.length > 0 || frame.azs.length < 2) return null;
-  const cut = cutOf(frame.faults, az);
-  const action: Action = cut === undefined ? cutting(az) : { do: 'heal', id: cut.id };
+  const cut = zoneCutFault(frame.faults, az);
+  const action: Action = cut === undefined ? cutZoneAction(az) : { do: 'heal', id: cut.id };
   return {
     id: 'cut',
     action,
@@ -211,7 +211,8 @@ export function killVerb(frame: Frame, selection: EntityRef | null): Verb {
   const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);
   const alive = frame.captures.filter(({ health }) => health !== 'down').sort((a, b) => load(b) - load(a));
   const victim = alive.find(({ process }) => process === processOf(selection, frame)) ?? alive[0];
-  if (victim === undefined) return cannot('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
+  if (victim === undefined)
+    return disabledVerb('kill', frame.captures.length === 0 ? why.noCapture : why.allDown);
   const { process } = victim;
   return {
     id: 'kill',

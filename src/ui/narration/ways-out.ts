@@ -1,22 +1,22 @@
 import { samePlain } from '../../base/same.ts';
-import { endsOf } from '../../hunt/healing.ts';
-import { isDeadEnd, needsAction, waitsOf } from '../../model/cause.ts';
+import { faultEndsOf } from '../../hunt/healing.ts';
+import { blocksUntilAction, needsAction, waitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { blocksRequests } from '../../model/operator-priority.ts';
 import type { NotCarriedOut } from '../../model/outcome.ts';
-import { undoing } from '../../scenario/actions/undoing.ts';
-import { isAddedTo, type Original } from '../../scenario/document/commands.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { inverseAction } from '../../scenario/actions/undoing.ts';
+import { isAddedTo, type OriginalScenario } from '../../scenario/document/commands.ts';
+import { describeCause } from '../base/cause-words.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { endingsOf } from '../offers/txn-offers.ts';
-import { moveOf, viewVerbs } from './design-verbs/views.ts';
+import { txnEndActions } from '../offers/txn-offers.ts';
+import { pendingViewMove, viewVerbs } from './design-verbs/views.ts';
 
 /** A button that ends a wait. */
-export interface WayOut {
+export interface RepairButton {
   readonly action: Action;
   /** The same action for the other streaming clusters. */
   readonly also?: readonly Action[];
@@ -27,7 +27,7 @@ export interface WayOut {
  * Returns the buttons that repair a root cause; none if the wait ends by itself. If several processes are stopped, bringing back any one is
  * enough.
  */
-export function repairOf(cause: Cause | null): WayOut[] {
+export function repairsForCause(cause: Cause | null): RepairButton[] {
   if (cause === null) return [];
   const {
     end,
@@ -36,19 +36,23 @@ export function repairOf(cause: Cause | null): WayOut[] {
   } = cause;
   if ((end === 'restart' || end === 'resume') && process !== undefined)
     return [{ action: { do: end, process }, words: say.offers[end](say.story.process(process)) }];
-  if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return endingsOf(cause.says[1]);
+  if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return txnEndActions(cause.says[1]);
   return needsAction(cause) && fault !== null
     ? [{ action: { do: 'heal', id: fault }, words: say.story.waysOut.heal }]
     : [];
 }
 
 /** Returns buttons that repair what the script has left broken, and resume any stopped changefeed. Empty until the user has acted. */
-export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], original: Original | null) {
+export function repairsLeft(
+  frame: Frame,
+  commands: readonly ScenarioCommand[],
+  original: OriginalScenario | null,
+) {
   const mine = commands.filter(isAddedTo(original));
   if (mine.length === 0) return [];
-  const ends = endsOf(commands);
-  const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(undoing);
-  const ways = new Map<string, WayOut>();
+  const ends = faultEndsOf(commands);
+  const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(inverseAction);
+  const ways = new Map<string, RepairButton>();
   const offer = (action: Action, words: string, isDue = due.some((each) => samePlain(each, action))) => {
     if (isDue) ways.set(words, { action, words });
   };
@@ -60,7 +64,7 @@ export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], 
   }
   const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
   for (const { id, says } of frame.faults)
-    if (!says.some(isGone)) offer({ do: 'heal', id }, words.heal(tellOnStage(says, frame)));
+    if (!says.some(isGone)) offer({ do: 'heal', id }, words.heal(describeCause(says, frame)));
   for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
     if (state === 'stopped' || state === 'failed')
       offer({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
@@ -73,21 +77,21 @@ export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], 
 }
 
 /** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
-export function waysOutOf(
+export function repairsForCommand(
   { cause, command }: NotCarriedOut,
   commands: readonly Action[],
   { pd, pdCause }: Frame,
-): WayOut[] {
+): RepairButton[] {
   const action = commands[command ?? -1];
   const region = action !== undefined && 'region' in action ? action.region : 0;
   const hasOperator =
     pdCause === null && pd.some(({ operators }) => operators.some((each) => blocksRequests(each, region)));
-  const cancel: WayOut = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
-  return [...repairOf(cause), ...(hasOperator ? [cancel] : [])];
+  const cancel: RepairButton = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
+  return [...repairsForCause(cause), ...(hasOperator ? [cancel] : [])];
 }
 
 /** Returns the cause of a wait for an idle transaction that the script will not end; null if there is none. */
-export function idleHolderOf({ outcome, at }: Frame, commands: readonly ScenarioCommand[]): Cause | null {
+export function idleTxnCauseOf({ outcome, at }: Frame, commands: readonly ScenarioCommand[]): Cause | null {
   const willEnd = (txn: unknown) =>
     commands.some(
       (each) => (each.do === 'txnCommit' || each.do === 'txnRollback') && each.txn === txn && each.at >= at,
@@ -98,19 +102,19 @@ export function idleHolderOf({ outcome, at }: Frame, commands: readonly Scenario
 }
 
 /** What keeps the cluster from working until somebody acts; null if nothing does. */
-export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
-  return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
+export function blockingCauseOf({ pdCause, outcome }: Frame): Cause | null {
+  return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilAction) ?? null;
 }
 
 /**
  * Returns the unresponsive compute node that the meta node is about to drop, with a button that drops it now in every streaming cluster.
  * Null if no view waits for that, or the script restarts the node.
  */
-export function silentNodeOf(
+export function unresponsiveNodeOf(
   { streams, at }: Frame,
   commands: readonly ScenarioCommand[],
-): { node: string; way: WayOut } | null {
-  const all = streams.flatMap(({ views }) => views.flatMap((view) => moveOf(view) ?? []));
+): { node: string; way: RepairButton } | null {
+  const all = streams.flatMap(({ views }) => views.flatMap((view) => pendingViewMove(view) ?? []));
   const [first] = all;
   if (first === undefined) return null;
   const { node, process } = first;

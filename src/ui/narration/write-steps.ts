@@ -1,5 +1,10 @@
-import { linkOf, type Cause } from '../../model/cause.ts';
-import type { ExperimentState, OwnWrite, SlowedTestWrite, WriteAttempt } from '../../model/experiment.ts';
+import { innermostChainLink, type Cause } from '../../model/cause.ts';
+import type {
+  ExperimentState,
+  CommandWriteProgress,
+  SlowedTestWrite,
+  WriteAttempt,
+} from '../../model/experiment.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
@@ -7,15 +12,15 @@ import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { upstreamRegions, votersOf } from '../base/lookup.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Episode } from './episode.ts';
 import type { Evidence, Step } from './evidence.ts';
 
 /** What the stage draws of a followed write. Before it has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
-  readonly write: OwnWrite['write'];
+  readonly write: CommandWriteProgress['write'];
   /** True for a test write, whose own steps are not shown: the row of steps stays with the action that was clicked. */
   readonly isTest?: true;
 }
@@ -38,7 +43,7 @@ export function areCommitsDurable({ rules }: Pick<ScenarioDoc, 'rules'>): boolea
 
 export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boolean): Step[] {
   const { steps } = say.story;
-  const replicas = votersOf(frame, attempt.region) ?? 1;
+  const replicas = voterCountOf(frame, attempt.region) ?? 1;
   const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
   return [
     { words: steps.stamped, at: attempt.stampedAt === Infinity ? null : attempt.stampedAt },
@@ -51,7 +56,7 @@ export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boo
 }
 
 /** Returns the user's newest `put` or `delete` up to `now`; null if there is none. */
-export function ownWriteAt(episodes: readonly Episode[], now: SimTime): OwnWrite['write'] | null {
+export function ownWriteAt(episodes: readonly Episode[], now: SimTime): CommandWriteProgress['write'] | null {
   const writes = episodes
     .flatMap(({ isMine, commands }) => (isMine ? commands : []))
     .flatMap((each) =>
@@ -65,7 +70,7 @@ export function ownWriteAt(episodes: readonly Episode[], now: SimTime): OwnWrite
  * once an action follows the write's end.
  */
 export function followOwnWrite(
-  own: OwnWrite | null | undefined,
+  own: CommandWriteProgress | null | undefined,
   episode: Episode,
   frame: Frame,
   now: SimTime,
@@ -92,7 +97,7 @@ export function followOwnWrite(
     ...told,
     steps: [
       ...done,
-      { words: say.ownWrite.waits(tellOnStage(cause.says, frame)), at: null, isObstacle: true },
+      { words: say.ownWrite.waits(describeCause(cause.says, frame)), at: null, isObstacle: true },
     ],
   };
 }
@@ -149,7 +154,8 @@ function obstacleOf(
     );
   const cause = delivery[0]?.cause ?? null;
   // The checkpoint waits for every span, but the write's copy waits only for the write's own span.
-  const held = cause === null || (copiedAt ?? Infinity) <= now ? undefined : linkOf(cause, 'via.span');
+  const held =
+    cause === null || (copiedAt ?? Infinity) <= now ? undefined : innermostChainLink(cause, 'via.span');
   const span = spanOf(write.key, frame);
   if (held === undefined || span === undefined) return cause;
   const isOwn =

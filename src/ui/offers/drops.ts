@@ -10,7 +10,7 @@ import { isReady } from './offer.ts';
 import { regionOffers } from './region-offers.ts';
 
 /** A store onto which a replica can be dragged. */
-export interface Drop {
+export interface DropTarget {
   readonly store: StoreId;
   /** The actions that dropping on this store can run; the user chooses if there is more than one. */
   readonly offers: readonly ReadyOffer[];
@@ -22,11 +22,11 @@ export interface Drop {
  * Returns the stores onto which the replica `ref` can be dragged. On a store with a replica, a leader transfers leadership; on a store
  * without one, the replica moves or another is added. `judged` are these offers with the engine's refusals, once it has answered.
  */
-export function dropsFor(
+export function dropTargetsFor(
   frame: Frame,
   ref: EntityRef,
   judged: readonly ReadyOffer[] | null = null,
-): readonly Drop[] {
+): readonly DropTarget[] {
   const from = storeOf(ref);
   const region = frame.regions.find((row) => row.id === regionOf(ref) && row.cluster === 'upstream');
   if (region === undefined || from === null) return [];

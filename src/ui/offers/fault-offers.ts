@@ -3,14 +3,14 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { errorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { cutOf } from '../base/cut-zones.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { undoingOf } from './likely.ts';
-import { askingOffer, offer } from './offer.ts';
+import { healLabelKeyOf } from './likely.ts';
+import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
-import { aboutProcess, processWords } from './process-offers.ts';
+import { refsOfProcess, processDisplayName } from './process-offers.ts';
 
 /** The delay added to a slowed-down sink target. Sinks write in batches, so a smaller delay would not show in the lag. */
 const SLOW_TARGET_US = 500_000;
@@ -32,7 +32,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     for (const { id: zone } of frame.azs)
       offers.push(
         start(
-          cutOf(frame.faults, zone)?.id ?? `cut-${zone}`,
+          zoneCutFault(frame.faults, zone)?.id ?? `cut-${zone}`,
           'partition-az',
           { az: zone },
           say.offers.cutZone(zoneInSentence(frame, zone)),
@@ -60,8 +60,8 @@ export function faultOffers(frame: Frame): readonly Offer[] {
       frame.targets.some(({ process }) => process === row.id) ||
       (row.kind === 'store' && row.cluster === 'recovery');
     if (row.kind !== 'store' && row.kind !== 'pd' && !isTarget) continue;
-    const about = aboutProcess(frame, row);
-    const name = processWords(frame, row.id);
+    const about = refsOfProcess(frame, row);
+    const name = processDisplayName(frame, row.id);
     const given = { process: row.id, ...(row.kind === 'store' && { io: 'all' }) };
     offers.push(
       start(`stall-${row.id}`, 'stall-disk', given, say.offers.stallDisk(name), about),
@@ -89,7 +89,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
           'target-error',
           { process: row.id, error },
           words,
-          aboutProcess(frame, row),
+          refsOfProcess(frame, row),
         ),
         detail,
       });
@@ -106,7 +106,7 @@ function asking(
   about: readonly EntityRef[],
 ): Offer {
   const draft = { do: 'fault', fault, with: given } as const;
-  return askingOffer('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
+  return formOffer('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
 }
 
 function healOffers(frame: Frame): readonly Offer[] {
@@ -114,7 +114,7 @@ function healOffers(frame: Frame): readonly Offer[] {
     const strikes = (name: string) => fault.says.some((each) => each === name);
     const about = frame.processes
       .filter((process) => strikes(process.id))
-      .flatMap((process) => aboutProcess(frame, process));
+      .flatMap((process) => refsOfProcess(frame, process));
     const zones = frame.azs.filter((zone) => strikes(zone.id) || strikes(`az:${zone.id}`));
     const links = pairsOf(frame.azs).filter(([a, b]) =>
       fault.fault === 'partition-az'
@@ -122,8 +122,8 @@ function healOffers(frame: Frame): readonly Offer[] {
         : zones.includes(a) && zones.includes(b),
     );
     const words = say.offers.undoing(
-      say.offers.labels[undoingOf(fault.fault)],
-      tellOnStage(fault.says, frame),
+      say.offers.labels[healLabelKeyOf(fault.fault)],
+      describeCause(fault.says, frame),
     );
     return {
       ...offer('faults', { do: 'heal', id: fault.id }, words, [

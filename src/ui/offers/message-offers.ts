@@ -1,9 +1,9 @@
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { takesClicks } from '../base/playable.ts';
+import { acceptsActions } from '../base/playable.ts';
 import { flightOf, messageOf } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
-import { askingOffer, offer } from './offer.ts';
+import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 /** The preset message delays: one long enough for the next heartbeat to overtake, and one long enough for everybody to time out. */
@@ -19,7 +19,7 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   const flight = flightOf(ref, frame);
   // Work out the refusals here: a click on an arrow of the stage may rewind the run, and the engine cannot be asked about that beforehand.
   const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
-  const gone = takesClicks(frame) ? doomed : tell(['no.run-left']);
+  const gone = acceptsActions(frame) ? doomed : tell(['no.run-left']);
   const sender = frame.processes.find(({ id }) => id === flight?.from);
   const late = gone || (sender?.health === 'down' ? tell(['no.message-sender', sender.id]) : '');
   const delay = { do: 'delayMessage', message } as const;
@@ -30,7 +30,7 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
     ...DELAYS.map(({ words, byUs }) =>
       offer('messages', { ...delay, byUs }, delayMessage(words), about, late),
     ),
-    { ...askingOffer('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }), impossible: late },
+    { ...formOffer('messages', delay, 'byUs', delayBy, about, { ...delay, byUs: 1 }), impossible: late },
     offer('messages', { do: 'duplicateMessage', message }, duplicateMessage, about, gone),
     offer(
       'messages',

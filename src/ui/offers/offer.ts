@@ -1,10 +1,10 @@
 import type { Action } from '../../model/command.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import type { Draft } from '../../scenario/actions/index.ts';
+import type { DraftAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** The offer's label up to release 0.5, if `formerWords` cannot derive it. */
+  /** The offer's label up to release 0.5, if `formerLabel` cannot derive it. */
   readonly formerly?: string;
   /** The part of the label that distinguishes the offer from others of its kind, if the action itself lacks that text. */
   readonly detail?: string;
@@ -23,18 +23,18 @@ export interface ReadyOffer extends Common {
 }
 
 /** An offer that needs input: a click opens the form, with the focus on the parameter `asks`. */
-export interface AskingOffer extends Common {
-  readonly action: Draft;
+export interface FormOffer extends Common {
+  readonly action: DraftAction;
   readonly asks: string;
   /** A complete action that the engine checks in place of the incomplete draft. */
   readonly example: Action;
 }
 
 /** The initial state of an action form: a draft action, and the parameter to focus. */
-export type Question = Pick<AskingOffer, 'action'> & Partial<Pick<AskingOffer, 'asks'>>;
+export type FormRequest = Pick<FormOffer, 'action'> & Partial<Pick<FormOffer, 'asks'>>;
 
 /** An action with its label. Offers are listed from a frame alone, so that menus open at once. */
-export type Offer = ReadyOffer | AskingOffer;
+export type Offer = ReadyOffer | FormOffer;
 
 export function offer(
   group: Offer['group'],
@@ -46,14 +46,14 @@ export function offer(
   return { group, action, words, impossible, about, asks: null };
 }
 
-export function askingOffer(
+export function formOffer(
   group: Offer['group'],
-  action: Draft,
-  asks: AskingOffer['asks'],
+  action: DraftAction,
+  asks: FormOffer['asks'],
   words: string,
   about: readonly EntityRef[],
   example: Action,
-): AskingOffer {
+): FormOffer {
   return { group, action, words, impossible: '', about, asks, example };
 }
 

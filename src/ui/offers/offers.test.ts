@@ -7,7 +7,7 @@ import { changesBetween } from './changes.ts';
 import type { Offer } from './offer.ts';
 import { isReady } from './offer.ts';
 import { allOffers, offersFor } from './offers.ts';
-import { actionToJudge } from './refusals.ts';
+import { actionToCheck } from './refusals.ts';
 
 const frame = testFrame();
 const textOf = (offer: Offer) => formatAction(offer.action);
@@ -17,7 +17,7 @@ describe('offersFor', () => {
     const offers = allOffers(frame);
     expect(offers.length).toBeGreaterThan(20);
     for (const offer of offers) {
-      const text = formatAction(actionToJudge(offer));
+      const text = formatAction(actionToCheck(offer));
       const parsed = parseAction(text);
       expect(parsed, text).toMatchObject({ ok: true });
       if (isReady(offer)) expect(parsed).toEqual({ ok: true, value: offer.action });
@@ -99,7 +99,7 @@ describe('messages', () => {
       ['duplicateMessage message=1207 byUs=2000000', null],
     ]);
     expect(offers.filter((offer) => offer.impossible !== '')).toEqual([]);
-    for (const offer of offers) expect(parseAction(formatAction(actionToJudge(offer))).ok).toBe(true);
+    for (const offer of offers) expect(parseAction(formatAction(actionToCheck(offer))).ok).toBe(true);
   });
 
   it('say why not: lost, or its sender gone', () => {

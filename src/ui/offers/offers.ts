@@ -45,15 +45,15 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
 }
 
 /** Returns the one-click offers for `ref` whose action is of the given kind. */
-export function offersTo(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
+export function readyOffersOfKind(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
   return offersFor(frame, ref)
     .filter(isReady)
     .filter(({ action }) => action.do === kind);
 }
 
 /** Returns the offers that cut a link. */
-export function cutsOf(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
-  return offersTo(frame, link, 'fault').filter(
+export function cutLinkOffers(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
+  return readyOffersOfKind(frame, link, 'fault').filter(
     ({ action }) => action.do === 'fault' && action.fault === 'cut-link',
   );
 }

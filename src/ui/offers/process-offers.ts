@@ -11,8 +11,8 @@ import type { Offer } from './offer.ts';
 
 export function processOffers(frame: Frame): readonly Offer[] {
   const offers = frame.processes.flatMap((row) => {
-    const about = aboutProcess(frame, row);
-    const name = processWords(frame, row.id);
+    const about = refsOfProcess(frame, row);
+    const name = processDisplayName(frame, row.id);
     return (['kill', 'restart', 'pause', 'resume'] as const).map((kind) =>
       offer('processes', { do: kind, process: row.id }, say.offers[kind](name), about),
     );
@@ -78,7 +78,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
   return [...changefeeds, ...drains, ...joins];
 }
 
-export function aboutProcess(frame: Frame, process: ProcessRow): readonly EntityRef[] {
+export function refsOfProcess(frame: Frame, process: ProcessRow): readonly EntityRef[] {
   const store = frame.stores.find((row) => row.process === process.id);
   return [
     refTo.process(process.id),
@@ -97,7 +97,7 @@ function changefeedsIntoCluster({ changefeeds, targets }: Frame): EntityRef[] {
     .map(({ id }) => refTo.changefeed(id));
 }
 
-export function processWords(frame: Frame, id: ProcessId): string {
+export function processDisplayName(frame: Frame, id: ProcessId): string {
   const store = frame.stores.find((row) => row.process === id);
   if (store === undefined) return say.story.process(id);
   const name = say.map.storeName(store.id);

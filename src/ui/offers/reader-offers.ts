@@ -5,7 +5,7 @@ import { REPLICA_READS } from '../../model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { askingOffer, offer } from './offer.ts';
+import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 /** Returns the offers that switch each reader to another read mode. */
@@ -30,7 +30,7 @@ export function readerOffers(frame: Frame): readonly Offer[] {
         bounded: isBounded ? 'yes' : 'no',
       });
     const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) => ({
-      ...askingOffer(
+      ...formOffer(
         'reads',
         { do: example.do, reader: reader.id },
         asks,

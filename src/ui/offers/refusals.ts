@@ -1,11 +1,11 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { takesClicks } from '../base/playable.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { acceptsActions } from '../base/playable.ts';
 import { isReady, type Offer } from './offer.ts';
 
-export function actionToJudge(offer: Offer): Action {
+export function actionToCheck(offer: Offer): Action {
   return isReady(offer) ? offer.action : offer.example;
 }
 
@@ -16,7 +16,7 @@ export function withRefusals<O extends Offer>(
   refusals: readonly (RefusalStatement | null)[],
 ): readonly O[] {
   return offers.map((offer, i) => {
-    const refusal = takesClicks(frame) ? refusals[i] : (['no.run-left'] as const);
-    return refusal ? { ...offer, impossible: tellOnStage(refusal, frame) } : offer;
+    const refusal = acceptsActions(frame) ? refusals[i] : (['no.run-left'] as const);
+    return refusal ? { ...offer, impossible: describeCause(refusal, frame) } : offer;
   });
 }

@@ -4,7 +4,7 @@ import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { askingOffer, offer } from './offer.ts';
+import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] {
@@ -25,7 +25,7 @@ export function regionOffers(frame: Frame, region: RegionRow): readonly Offer[] 
   const split = { do: 'splitRegion', region: id } as const;
   return [
     toRegion(split, words.splitMiddle(id)),
-    askingOffer('regions', split, 'key', words.splitAt(id), about, split),
+    formOffer('regions', split, 'key', words.splitAt(id), about, split),
     ...merge('right', words.mergeRight),
     ...merge('left', words.mergeLeft),
     ...stores.map((store) =>

@@ -1,4 +1,4 @@
-import { qualified } from '../../model/catalogue.ts';
+import { qualifiedTableName } from '../../model/catalogue.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { DdlRequest } from '../../model/schema.ts';
@@ -20,9 +20,11 @@ export function tableOffers({ tables }: Frame): readonly Offer[] {
   const words = say.offers.ddl;
   const to = (request: DdlRequest, text: string, about: readonly EntityRef[]) =>
     offer('data', { do: 'ddl', ...request }, text, about);
-  const free = unused(TABLES, (name) => schema.tables.some((table) => table.name === qualified(name)));
+  const free = unused(TABLES, (name) =>
+    schema.tables.some((table) => table.name === qualifiedTableName(name)),
+  );
   const own = schema.tables.flatMap(({ name, columns, indexes = [] }) => {
-    const table = name.slice(qualified('').length);
+    const table = name.slice(qualifiedTableName('').length);
     const about = [refTo.table(name)];
     const names = columns.map((column) => column.name);
     const added = unused(COLUMNS, (column) => names.includes(column));

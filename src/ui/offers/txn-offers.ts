@@ -6,7 +6,7 @@ import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
 /** The two ways to end a named transaction. */
-export function endingsOf(txn: string): { readonly action: Action; readonly words: string }[] {
+export function txnEndActions(txn: string): { readonly action: Action; readonly words: string }[] {
   return [
     { action: { do: 'txnCommit', txn }, words: say.txn.commit(txn) },
     { action: { do: 'txnRollback', txn }, words: say.txn.rollBack(txn) },
@@ -18,6 +18,6 @@ export function txnOffers({ transactions }: Frame): readonly Offer[] {
     const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
     return txn.name === null
       ? []
-      : endingsOf(txn.name).map(({ action, words }) => offer('data', action, words, about));
+      : txnEndActions(txn.name).map(({ action, words }) => offer('data', action, words, about));
   });
 }

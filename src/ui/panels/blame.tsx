@@ -1,15 +1,15 @@
-import { tellWait } from '../../model/cause.ts';
+import { describeWait } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { ChainLink } from '../../model/words/causes.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-words.ts';
 import { refTo } from '../base/refs.ts';
-import { stepWords } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-words.ts';
 import { age } from '../strings/format.ts';
 import { deliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -19,7 +19,7 @@ import { say } from '../strings/index.ts';
  * Says in a sentence why a changefeed lags, and lists the chain of causes below. Each link selects its entity, and the last seeks to the
  * command at the root.
  */
-export function Blame({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
+export function LagCause({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
   const { lagMs = null, starting = true, cause = null } = deliveryOf(frame, changefeed.id) ?? {};
   const calm = lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
   if (lagMs === null && !starting) return null;
@@ -28,7 +28,7 @@ export function Blame({ frame, changefeed }: { frame: Frame; changefeed: Changef
       <p className="chart-voice text-[17px] leading-[21px]">
         {cause === null
           ? calm
-          : tellOnStage(tellWait({ what: ['waiter.changefeed', changefeed.id], cause }), frame)}
+          : describeCause(describeWait({ what: ['waiter.changefeed', changefeed.id], cause }), frame)}
       </p>
       {cause !== null && <Chain frame={frame} cause={cause} from={refTo.changefeed(changefeed.id)} />}
     </section>
@@ -53,17 +53,17 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
       {chain.map((link, index) => (
         <Step
           key={`${index}/${link[0]}`}
-          words={tellOnStage(link, frame)}
+          words={describeCause(link, frame)}
           onClick={() => controller.select(refOf(link) ?? from)}
         />
       ))}
       <Step
-        words={tellOnStage(['wait.since', says, sinceMs, leftMs], frame)}
+        words={describeCause(['wait.since', says, sinceMs, leftMs], frame)}
         onClick={() => controller.select(process === undefined ? from : refTo.process(process))}
       />
       {command !== undefined && (
         <Step
-          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatMoment(command.at))}: ${withStageNames(stepWords(command, commands))}`}
+          words={`${say.lane[isMine(command) ? 'byYou' : 'byStory'](formatMoment(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
           onClick={() => {
             controller.pause();
             void controller.seek(command.at);

@@ -8,10 +8,10 @@ import { caveatTitle } from '../state/outcome-words.ts';
 import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';
-import { say, tell, tellCheck } from '../strings/index.ts';
+import { say, tell, translateCheck } from '../strings/index.ts';
 import { OutcomeParts } from '../widgets/outcome-card.tsx';
 import { AlertsList } from './alerts-list.tsx';
-import { Said } from '../glossary/term.tsx';
+import { TermPieces } from '../glossary/term.tsx';
 
 /** Makes a scrolling area focusable. If nothing inside it can take the focus, the keyboard could not scroll it otherwise. */
 function reachable(area: HTMLElement | null): void {
@@ -92,7 +92,7 @@ export function ChecksPanel() {
             <li key={check.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
               <CheckIcon check={check} hasCaveat={caveats.some((caveat) => caveat.check === check.id)} />
               <span className={`min-w-0 flex-1 ${broken ? 'font-semibold text-bad' : ''}`}>
-                <Said pieces={splitTerms(tellCheck(check.id, check.title), seen)} />
+                <TermPieces pieces={splitTerms(translateCheck(check.id, check.title), seen)} />
               </span>
               <span className="num shrink-0 text-2xs text-ink-3">{tallyOf(check)}</span>
             </li>

@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
-import { typedText } from '../../model/actions/raw.ts';
-import { wayBackOf } from '../base/playable.ts';
+import { typedActionText } from '../../model/actions/raw.ts';
+import { rewindTargetOf } from '../base/playable.ts';
 import { clientVerb } from '../narration/client-verb.ts';
 import { chosenRegion, nameOfVerb } from '../narration/verbs.ts';
 import { actInScript } from '../state/act-alone.ts';
@@ -15,7 +15,7 @@ import { say } from '../strings/index.ts';
 export async function runExample(controller: Controller): Promise<void> {
   const { store } = controller.run;
   const { frame, playing } = store.getState();
-  const wayBack = frame === null ? null : wayBackOf(frame);
+  const wayBack = frame === null ? null : rewindTargetOf(frame);
   controller.pause();
   if (wayBack !== null) {
     await controller.seek(wayBack.to);
@@ -26,7 +26,7 @@ export async function runExample(controller: Controller): Promise<void> {
   if (typeof lines === 'string') return controller.toast('info', lines);
   for (const line of lines) {
     if (store.signal.aborted || !(await actInScript(controller, line)).ok || store.signal.aborted) return;
-    if (!(await controller.runUntil({ on: 'log', words: `${typedText(line)} →` })).ok) return;
+    if (!(await controller.runUntil({ on: 'log', words: `${typedActionText(line)} →` })).ok) return;
   }
   if (playing) controller.play();
 }

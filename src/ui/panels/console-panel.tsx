@@ -6,7 +6,7 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tell, tellEvent } from '../strings/index.ts';
+import { say, tell, eventLogText } from '../strings/index.ts';
 import { banksOf } from '../subjects/banks.ts';
 import { runExample } from './console-example.ts';
 
@@ -53,7 +53,7 @@ export function ConsolePanel() {
           ) : (
             <p key={record.n} className="py-[3px] text-ink-2">
               <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
-              {tellEvent(record.event)}
+              {eventLogText(record.event)}
             </p>
           ),
         )}

@@ -16,14 +16,14 @@ const COLUMN_ROWS = 6;
 const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
 
 /** Renders an inspection's groups of facts in the inspector's grid. A value that differs from its value in `before` is highlighted. */
-export function Facts({
+export function InspectorFacts({
   inspection,
   before,
 }: {
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
-  // Skip the group that another component shows: `Blame` has what holds a changefeed back, and `ProgressTable` a Region's follower
+  // Skip the group that another component shows: `Blame` has what holds a changefeed back, and `FollowerProgressTable` a Region's follower
   // progress.
   const shownElsewhere = tell([
     'inspect.label',

@@ -2,24 +2,24 @@ import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { withShortTs } from '../../model/ts.ts';
-import { wordedInspection } from '../../model/words/worded-inspection.ts';
-import { asLine } from '../base/server-name.ts';
+import { formatInspection } from '../../model/words/worded-inspection.ts';
+import { asDisplayLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, spoken } from '../strings/index.ts';
+import { say, currentVocabulary } from '../strings/index.ts';
 import { Menu } from '../widgets/menu.tsx';
-import { Blame } from './blame.tsx';
-import { Facts } from './facts.tsx';
+import { LagCause } from './blame.tsx';
+import { InspectorFacts } from './facts.tsx';
 import './inspector.css';
-import { ProgressTable } from './progress-table.tsx';
+import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
-import { TakeFiles } from './take-files.tsx';
+import { DownloadFilesButton } from './take-files.tsx';
 import { OfferItems } from '../actions/offer-items.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -49,10 +49,10 @@ export function InspectorPanel() {
     <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
-          {asLine(withIds(now.title))}
+          {asDisplayLine(withIds(now.title))}
         </h3>
         <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">
-          {withStageNames(withIds(now.subtitle))}
+          {withDisplayNames(withIds(now.subtitle))}
         </p>
         <Actions offers={offersFor(frame, selection).toSorted((a, b) => isOwn(b) - isOwn(a))} />
         <button
@@ -68,12 +68,12 @@ export function InspectorPanel() {
       {was !== null && <Changes before={was} now={now} />}
       <div className="inspector-grid">
         <div className="inspector-lead">
-          {changefeed !== undefined && <Blame frame={frame} changefeed={changefeed} />}
-          {target !== undefined && <TakeFiles />}
+          {changefeed !== undefined && <LagCause frame={frame} changefeed={changefeed} />}
+          {target !== undefined && <DownloadFilesButton />}
           {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
         </div>
-        <Facts inspection={now} before={was} />
-        {inspection.log !== null && <ProgressTable log={inspection.log} />}
+        <InspectorFacts inspection={now} before={was} />
+        {inspection.log !== null && <FollowerProgressTable log={inspection.log} />}
       </div>
     </div>
   );
@@ -89,7 +89,7 @@ function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
     const row = peers.find((each) => each.region === region && each.peer === Number(id));
     return row === undefined ? words : say.map.storeName(row.store);
   };
-  const { facts, ...rest } = wordedInspection(inspection, spoken());
+  const { facts, ...rest } = formatInspection(inspection, currentVocabulary());
   return {
     ...rest,
     subtitle: withShortTs(rest.subtitle),

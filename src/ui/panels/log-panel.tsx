@@ -1,18 +1,18 @@
 import { useEffect, useRef } from 'react';
 import type { LogLine } from '../../model/log.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
-import { asLine } from '../base/server-name.ts';
+import { asDisplayLine } from '../base/server-name.ts';
 import type { UiState } from '../state/store.ts';
 import { count } from '../strings/format.ts';
-import { refTo, stillThere } from '../base/refs.ts';
+import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tell, tellEvent } from '../strings/index.ts';
-import { Narrowing } from '../widgets/narrowing.tsx';
+import { say, tell, eventLogText } from '../strings/index.ts';
+import { SelectionFilterChips } from '../widgets/narrowing.tsx';
 import { RangeChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
@@ -65,19 +65,19 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
     void controller.seek(record.at);
     const ref = refOfEvent(record.event);
     const { frame } = store.getState();
-    if (ref !== null && frame !== null && stillThere(ref, frame)) controller.select(ref);
+    if (ref !== null && frame !== null && existsInFrame(ref, frame)) controller.select(ref);
   };
   return (
     <button
       type="button"
       data-line={record.n}
-      title={withStageNames(withIds(record.by))}
+      title={withDisplayNames(withIds(record.by))}
       onClick={go}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatMoment(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {asLine(withIds(lineOfRecord(record, store.getState())))}
+        {asDisplayLine(withIds(lineOfRecord(record, store.getState())))}
       </span>
       {times > 1 && (
         <span
@@ -93,12 +93,12 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
 
 /** Formats a log line. A command's line also says whether the script or the user gave the command, which only the page knows. */
 function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
-  if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
+  if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return eventLogText(event);
   const added = commands
     .filter((command) => command.at === at && command.do === event.action)
     .filter(isAddedTo(original));
   const mine = added.every((command) => isTestWrite(command, commands)) ? 'byTest' : 'byYou';
-  if (event.action === 'continueRun') return tellEvent(event);
+  if (event.action === 'continueRun') return eventLogText(event);
   return say.log[added.length === 0 ? 'byScript' : mine](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
   );
@@ -124,7 +124,7 @@ function Filters() {
           { id: 'all', words: words.every(count(matched)) },
         ]}
       />
-      <Narrowing all={words.wholeCluster} />
+      <SelectionFilterChips all={words.wholeCluster} />
       {range !== null && <RangeChip range={range} />}
       <select
         aria-label={words.families}

@@ -1,17 +1,17 @@
 import type { FollowerProgress, LogMatrix } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { Sideways } from '../widgets/sideways.tsx';
+import { HorizontalScroll } from '../widgets/sideways.tsx';
 
 /** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader. */
-export function ProgressTable({ log }: { log: LogMatrix }) {
+export function FollowerProgressTable({ log }: { log: LogMatrix }) {
   const followers = log.rows.flatMap(({ store, progress }) =>
     progress === null ? [] : [{ store, progress }],
   );
   if (followers.length === 0) return null;
   const words = say.inspector;
   return (
-    <Sideways className="inspector-progress">
+    <HorizontalScroll className="inspector-progress">
       <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
         <thead>
           <tr className="text-ink-3">
@@ -30,7 +30,7 @@ export function ProgressTable({ log }: { log: LogMatrix }) {
           ))}
         </tbody>
       </table>
-    </Sideways>
+    </HorizontalScroll>
   );
 }
 

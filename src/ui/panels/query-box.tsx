@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Result } from '../../base/result.ts';
-import type { Answer, Database } from '../../database/client.ts';
+import type { QueryResult, Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -43,7 +43,7 @@ export function QueryBox({ process }: { process: ProcessId }) {
   );
 }
 
-function Rows({ columns, rows, more }: Answer) {
+function Rows({ columns, rows, more }: QueryResult) {
   return (
     <>
       <table className="num border-collapse">
@@ -78,11 +78,11 @@ function Rows({ columns, rows, more }: Answer) {
  * Returns the result of an SQL query at the playhead. One query runs at a time, and is repeated if the playhead or the text changed
  * meanwhile.
  */
-function useAnswer(process: ProcessId, text: string): Result<Answer> | null {
+function useAnswer(process: ProcessId, text: string): Result<QueryResult> | null {
   const { openDatabase } = usePage();
   const at = useUi((state) => state.shownAt);
   const [database, setDatabase] = useState<Database | null>(null);
-  const [answer, setAnswer] = useState<Result<Answer> | null>(null);
+  const [answer, setAnswer] = useState<Result<QueryResult> | null>(null);
   const asked = useRef({ wanted: '', busy: false });
   useEffect(() => {
     let open = true;
@@ -114,6 +114,6 @@ function useAnswer(process: ProcessId, text: string): Result<Answer> | null {
   return answer;
 }
 
-function failure(error: unknown): Result<Answer> {
+function failure(error: unknown): Result<QueryResult> {
   return { ok: false, error: error instanceof Error ? error.message : String(error) };
 }

@@ -2,14 +2,14 @@ import { memo, useMemo } from 'react';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { paceOf, isDuration } from '../../scenario/document/pace.ts';
-import type { Departure } from '../../scenario/document/pace.ts';
+import { configDeviationsOf, isDuration } from '../../scenario/document/pace.ts';
+import type { SettingDeviation } from '../../scenario/document/pace.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { stagesRace } from '../../scenario/rules/index.ts';
+import { storyShowsRule } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { longSpan } from '../strings/format.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { formatLongDuration } from '../strings/format.ts';
+import { say, translateStory } from '../strings/index.ts';
 
 /** The id of the introductory story, which is offered to newcomers. Links rely on this id. */
 const PRIMER = 'resolved-ts';
@@ -30,7 +30,7 @@ const ROWS: Readonly<Record<keyof typeof say.timers.rows, (config: Config) => st
 };
 
 function timer(us: number): string {
-  return us >= 120 * US_PER_S ? longSpan(us) : `${us / US_PER_S} s`;
+  return us >= 120 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`;
 }
 
 /** The inspector's content while nothing is selected: the run's fast and production timers side by side, and the story's summary. */
@@ -47,7 +47,7 @@ export const RunSummary = memo(function RunSummary() {
       <TimersTable scenario={scenario} />
       <div className="flex flex-col gap-2">
         <h3 className="text-[14px] font-semibold">{say.inspector.run}</h3>
-        <p className="text-ink-2">{tellStory(scenario.id, scenario.shows)}</p>
+        <p className="text-ink-2">{translateStory(scenario.id, scenario.shows)}</p>
         <p className="text-ink-3">{say.inspector.hint}</p>
         <p className="flex flex-wrap gap-[6px]">
           {scenario.id !== PRIMER && (
@@ -75,7 +75,7 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
       })),
     [scenario, timers, canSwitch],
   );
-  const { departures } = paceOf(scenario.config);
+  const { departures } = configDeviationsOf(scenario.config);
   return (
     <div data-timers-table="">
       <h3 className="mr-2 inline text-[14px] font-semibold">{words.title}</h3>
@@ -108,7 +108,7 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
         </tbody>
       </table>
       <p className="border-t border-hairline pt-1 text-ink-2">
-        {canSwitch ? words.stretched : words.imported} {stagesRace(scenario.id) && words.race}
+        {canSwitch ? words.stretched : words.imported} {storyShowsRule(scenario.id) && words.race}
       </p>
       {departures.length > 0 && (
         <details>
@@ -139,7 +139,7 @@ function TimersTable({ scenario }: { scenario: ScenarioDoc }) {
   );
 }
 
-function valueWords(departure: Departure, value: Departure['real']): string {
+function valueWords(departure: SettingDeviation, value: SettingDeviation['real']): string {
   if (typeof value === 'boolean') return value ? say.rules.on : say.rules.off;
   return typeof value === 'number' && isDuration(departure) ? formatDuration(value) : String(value);
 }

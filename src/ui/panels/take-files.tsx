@@ -5,7 +5,7 @@ import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /** A button that downloads everything that changefeeds have written up to the playhead, as one ZIP archive. */
-export function TakeFiles() {
+export function DownloadFilesButton() {
   const { controller, crashed, engine, store } = usePage();
   const take = async (): Promise<void> => {
     const files = await engine.written();

@@ -6,7 +6,7 @@ import { accountNumber } from '../subjects/accounts.ts';
 import type { PictureOf } from '../subjects/picture.ts';
 import { say } from '../strings/index.ts';
 import { refTo } from '../base/refs.ts';
-import { nameOf } from './drawing.tsx';
+import { processTitle } from './drawing.tsx';
 
 /** The most account cards that fit beside the sum; more accounts are drawn as bars. */
 const CARDS_MAX = 2;
@@ -97,7 +97,7 @@ function Source({ picture: { source, accounts } }: { picture: PictureOf<'account
           ) : (
             <ArrowDown aria-hidden="true" size="1.1em" />
           )}
-          {nameOf(process)}
+          {processTitle(process)}
         </span>
       ))}
     </div>

@@ -4,13 +4,13 @@ import { decimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { Box, Drawing, Text } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 
 /**
  * Shows each alert rule with its metric, its threshold, and how much of its pending time has passed. When space is short, the rules nearest
  * to firing are kept.
  */
-export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: Sheet }) {
+export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: DrawingArea }) {
   const { w, h, em, hasLabels } = sheet;
   const words = say.pictures.alerts;
   const isWide = w > 52 * em;

@@ -3,9 +3,9 @@ import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { Spot } from '../stage/spot.tsx';
-import { Mend } from '../stage/zone-rows.tsx';
-import { nameOf } from './drawing.tsx';
+import { StageButton } from '../stage/spot.tsx';
+import { InlineRepairButton } from '../stage/zone-rows.tsx';
+import { processTitle } from './drawing.tsx';
 import { statusOf } from './status.ts';
 
 /** Click targets over a picture that draws the captures itself: each capture can be selected, and restarted when it is down. */
@@ -24,16 +24,16 @@ export function CaptureHandles({
     const verb = health === 'down' ? 'restart' : 'resume';
     return (
       <Fragment key={process}>
-        <Spot
+        <StageButton
           target={refTo.process(process)}
-          name={role === '' ? nameOf(process) : `${nameOf(process)}, ${role}`}
+          name={role === '' ? processTitle(process) : `${processTitle(process)}, ${role}`}
           className="drawing-handle"
           state={health}
           hasActions
           box={boxOf(index)}
         />
         {health !== 'up' && (
-          <Mend
+          <InlineRepairButton
             frame={frame}
             words={words[verb]}
             name={say.story.mend(words[verb], say.story.process(process))}

@@ -6,13 +6,13 @@ import { storeIdOf } from '../base/server-name.ts';
 import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
-import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
-import { short } from '../base/short.ts';
-import { isInView, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
-import { scaleOf, spacedOut } from './clocks-scale.ts';
+import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
+import { shortValue } from '../base/short.ts';
+import { isTagVisible, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
+import { timestampScaleOf, spacedOut } from './clocks-scale.ts';
 import { statusOf } from './status.ts';
-import { useConcealed } from './use-concealed.ts';
+import { useIsSpoilerHidden } from './use-concealed.ts';
 
 /** A dial's hand goes round once in this time. */
 const TURN_MS = 4_000;
@@ -21,9 +21,9 @@ const TURN_MS = 4_000;
  * Draws each clock and each version of a key on an axis in timestamp order. The shaded area is the past, from which no new timestamp may be
  * taken.
  */
-export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { key, pastTs } = picture;
-  const hidesTags = useConcealed('max-ts');
+  const hidesTags = useIsSpoilerHidden('max-ts');
   // Before the first write, a missing max ts is no fault.
   const clocks = picture.clocks.map(({ tag, ...clock }): Clock =>
     tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
@@ -39,7 +39,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   // Leave room on the left: a max-ts tag is drawn left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
   const tagEm = w > 36 * em ? 11 : 6;
-  const x = scaleOf(
+  const x = timestampScaleOf(
     { ...picture, clocks },
     left + (needsRoom ? tagEm : 2.2) * em,
     w - (hasLabels ? 9.2 : 2.4) * em,
@@ -81,7 +81,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
 
 interface VersionsProps {
   readonly picture: Picture;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
   readonly x: (ts: Ts) => number;
   readonly axisY: number;
 }
@@ -100,14 +100,14 @@ function Versions({
   const labelled = spacedOut(
     versions.toReversed(),
     x,
-    widthOf(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
+    boldTextWidth(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
   );
   const pinY = axisY - 2.4 * em;
   return (
     <>
       {key !== null && (
         <Text x={0} y={pinY + 0.9 * em} tone="ink" isBold>
-          {words.key(short(key))}
+          {words.key(shortValue(key))}
         </Text>
       )}
       {versions.map((version, index) => {
@@ -160,7 +160,10 @@ function Versions({
           size={w > 40 * em ? 1.5 : 1.1}
           isBold
         >
-          {words.read(short(key ?? ''), read.value === null ? say.breaking.nothing : short(read.value))}
+          {words.read(
+            shortValue(key ?? ''),
+            read.value === null ? say.breaking.nothing : shortValue(read.value),
+          )}
         </Text>
       )}
     </>
@@ -169,7 +172,7 @@ function Versions({
 
 interface RowProps {
   readonly clock: Clock;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
   readonly x: (ts: Ts) => number;
   readonly y: number;
   readonly rowH: number;
@@ -183,7 +186,7 @@ function ClockName({ clock, em, y, rowH }: { clock: Clock; em: number; y: number
   return (
     <g data-parts="clocks:stores">
       <Text x={0} y={hasTwoLines ? y - 0.5 * em : y} tone={leads ? 'ink' : 'quiet'} isBold={leads}>
-        {nameOf(process)}
+        {processTitle(process)}
         {!hasTwoLines && health !== 'up' && ' ✕'}
       </Text>
       {hasTwoLines && (
@@ -211,14 +214,14 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
   // Move the dial right if needed, so that a clock that has just passed its max ts does not cover the tip of the max-ts tag.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
-  const readingEnd = dialX + radius + 0.4 * em + widthOf(reading, em);
+  const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(reading, em);
   return (
     <g>
       <ClockName {...{ clock, em, y, rowH }} />
       {boundTs !== null && boundTs > ts && (
         <Box x={x(ts)} y={y + 0.55 * radius} w={x(boundTs) - x(ts)} h={0.4 * radius} tone="shallow" />
       )}
-      {isInView(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
+      {isTagVisible(tag, ts, readingEnd) && <MaxTsTag tag={tag} leads={leads} em={em} />}
       {jumpedFrom !== null && (
         <Jump
           {...{ clock, y, radius, em }}

@@ -6,7 +6,7 @@ import type { ClocksPicture } from '../subjects/clocks.ts';
  * Returns a scale from timestamps to x that preserves their order. A gap grows with the logarithm of its duration, so that one logical tick
  * is visible beside gaps of seconds.
  */
-export function scaleOf(
+export function timestampScaleOf(
   { clocks, versions, pastTs, key }: ClocksPicture,
   from: number,
   to: number,

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { PointerEvent } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 
 export interface Destination {
   readonly box: Rect;
@@ -33,7 +33,7 @@ export function DragHandle({
       <button
         type="button"
         className="drawing-handle"
-        style={place(held)}
+        style={rectStyle(held)}
         aria-label={name}
         title={name}
         aria-expanded={isOpen}
@@ -60,7 +60,7 @@ export function DragHandle({
             key={each.name}
             type="button"
             className="drawing-handle"
-            style={place(each.box)}
+            style={rectStyle(each.box)}
             aria-label={each.name}
             title={each.name}
             data-destination=""

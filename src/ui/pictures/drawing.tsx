@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 import { fit, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -30,7 +30,7 @@ export function Drawing({
   name,
   children,
   ...data
-}: { sheet: Sheet; name: string; children: ReactNode } & Record<
+}: { sheet: DrawingArea; name: string; children: ReactNode } & Record<
   `data-${string}`,
   string | number | undefined
 >) {
@@ -112,7 +112,7 @@ export function Text({
 }
 
 /** An SQL statement in a fixed-width font, with its numbers in bold. If it does not fit, spaces are dropped first, and then its end. */
-export function Statement({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
+export function SqlText({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
   const font = { px, mono: true };
   const shown = textWidth(text, font) <= w ? text : fit(text.replaceAll(' = ', '='), font, w);
   return (
@@ -132,11 +132,11 @@ export function Statement({ x, y, w, px, text }: Point & { w: number; px: number
 
 /** Returns the first of `choices` that fits into `room` pixels; '' if none fits. */
 export function firstFitting(choices: readonly string[], px: number, room: number): string {
-  return choices.find((each) => widthOf(each, px) <= room) ?? '';
+  return choices.find((each) => boldTextWidth(each, px) <= room) ?? '';
 }
 
 /** Returns the width in pixels that a `Text` of this font size needs, bold or not. */
-export function widthOf(words: string, px: number): number {
+export function boldTextWidth(words: string, px: number): number {
   return textWidth(words, { px, weight: 650, tabular: true });
 }
 
@@ -163,7 +163,7 @@ export function Arrow({
 }
 
 /** Returns a process's display name: `capture-a` as "Capture A", `store-2` as "Store 2". Other servers keep their ids. */
-export function nameOf(process: string): string {
+export function processTitle(process: string): string {
   const name = say.story.process(process);
   return name === process ? name : sentenceCase(name);
 }

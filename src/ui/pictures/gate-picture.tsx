@@ -1,12 +1,12 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, tenths } from '../strings/format.ts';
+import { count, secondsWithTenths } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { Gate, Lane, GatePicture as Picture } from '../subjects/gate.ts';
-import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
-import { PartitionTapes, TableCard } from './gate-target.tsx';
+import type { DdlGate, TableLane, DdlGateData as Picture } from '../subjects/gate.ts';
+import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
+import { PartitionMessages, TableCard } from './gate-target.tsx';
 
 /** The age that is drawn halfway down a lane. The scale is fixed, and compresses older ages. */
 const HALF_MS = 2_500;
@@ -15,7 +15,10 @@ const TICKS_MS = [0, 1_000, 10_000];
 const PILE_MIN = 8;
 
 /** Returns the positions of the schema change picture's parts, also used to place click targets over it. */
-export function layoutGate({ lanes, partitions, captures }: Picture, { w, h, em, hasLabels }: Sheet) {
+export function layoutDdlGates(
+  { lanes, partitions, captures }: Picture,
+  { w, h, em, hasLabels }: DrawingArea,
+) {
   const isWide = hasLabels && w > 40 * em;
   const left = isWide ? 6.2 * em : 0;
   const gap = isWide ? 8 : 4;
@@ -43,26 +46,26 @@ export function layoutGate({ lanes, partitions, captures }: Picture, { w, h, em,
   };
 }
 
-type Layout = ReturnType<typeof layoutGate>;
+type Layout = ReturnType<typeof layoutDdlGates>;
 interface Props {
   readonly picture: Picture;
   readonly layout: Layout;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
 }
 
 /**
  * The resolved-ts view (tide) with a lane for each table, older changes lower down. A schema change is drawn as a gate that later rows
  * cannot pass.
  */
-export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+export function DdlGatePicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { lanes, gates, checkpointMs, target, partitions } = picture;
   const { em } = sheet;
   const words = say.pictures.gate;
-  const layout = layoutGate(picture, sheet);
+  const layout = layoutDdlGates(picture, sheet);
   const { lane, tide, foot, cardH, yOf, isWide } = layout;
   const props = { picture, layout, sheet };
   const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
-  const absent = ({ name }: Lane) => (target?.kind === 'sql-server' ? words.noTable : name);
+  const absent = ({ name }: TableLane) => (target?.kind === 'sql-server' ? words.noTable : name);
   const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
   return (
     <Drawing sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
@@ -104,7 +107,7 @@ export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet
       {lanes.map((each, index) => (
         <Pile key={index} lane={each} index={index} {...props} />
       ))}
-      {partitions !== null && <PartitionTapes partitions={partitions} box={foot} sheet={sheet} />}
+      {partitions !== null && <PartitionMessages partitions={partitions} box={foot} sheet={sheet} />}
       <Captures {...props} />
       {isWide && (
         <>
@@ -169,7 +172,7 @@ function Dots({
   box,
   layout: { yOf },
   sheet: { em },
-}: Props & { lane: Lane; box: Rect }) {
+}: Props & { lane: TableLane; box: Rect }) {
   const radius = Math.max(1.6, 0.2 * em);
   return dots.map(([ageMs, handle, isWrong], i) => (
     <circle
@@ -186,7 +189,7 @@ function Dots({
 }
 
 /** A label that says how many rows of a lane are waiting, were lost or arrived early. */
-function Pile({ lane, index, picture, layout, sheet }: Props & { lane: Lane; index: number }) {
+function Pile({ lane, index, picture, layout, sheet }: Props & { lane: TableLane; index: number }) {
   const box = layout.lane(index);
   const text = pileWords(lane, index, picture);
   const tone = lane.lost + lane.early > 0 ? 'accent' : 'hollow';
@@ -194,7 +197,7 @@ function Pile({ lane, index, picture, layout, sheet }: Props & { lane: Lane; ind
 }
 
 function pileWords(
-  { lost, early, waiting, resolvedMs, isLeftOut }: Lane,
+  { lost, early, waiting, resolvedMs, isLeftOut }: TableLane,
   index: number,
   { gates, jobs, isPaused, hasFailed }: Picture,
 ): string | null {
@@ -221,9 +224,9 @@ function Tag({
   y: number;
   text: string;
   tone: 'accent' | 'pale' | 'hollow';
-  sheet: Sheet;
+  sheet: DrawingArea;
 }) {
-  const w = widthOf(text, 0.92 * em) + em;
+  const w = boldTextWidth(text, 0.92 * em) + em;
   const box = rect(x - w / 2, y - 0.68 * em, w, 1.36 * em);
   return (
     hasLabels && (
@@ -351,7 +354,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
       })}
       {labelled.map(({ gate, box, labelY }, i) => {
         const text = labelOf(gate, box.w - 2 * em, em);
-        const half = widthOf(text, em) / 2;
+        const half = boldTextWidth(text, em) / 2;
         const tone = firstTrue(
           { hollow: gate.is === 'open' || gate.is === 'replayed', pale: gate.is === 'closed' },
           'accent',
@@ -369,7 +372,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
   );
 }
 
-const URGENCY: readonly Gate['is'][] = [
+const URGENCY: readonly DdlGate['is'][] = [
   'refused',
   'replayed',
   'twice',
@@ -380,21 +383,23 @@ const URGENCY: readonly Gate['is'][] = [
 ];
 
 /** Returns the longest label of a schema change that fits. A state that indicates damage is always named. */
-function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number): string {
+function labelOf({ verb, column, is, runningUs }: DdlGate, room: number, em: number): string {
   const words = say.pictures.gate;
-  const state = runningUs === null ? words.gates[is] : words.running(tenths(runningUs));
+  const state = runningUs === null ? words.gates[is] : words.running(secondsWithTenths(runningUs));
   const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
   const short = verb.replace(' TABLE', '');
-  const timed = runningUs === null ? short : `${short} · ${tenths(runningUs)}`;
+  const timed = runningUs === null ? short : `${short} · ${secondsWithTenths(runningUs)}`;
   const least = URGENCY.indexOf(is) < URGENCY.indexOf('running') ? `${short} · ${state}` : timed;
-  return choices.find((text) => widthOf(text, 0.92 * em) < room) ?? least;
+  return choices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? least;
 }
 
 function Captures({ picture: { captures }, layout: { capture }, sheet: { em } }: Props) {
   return captures.map(({ process, health, isOwner }, index) => {
     const box = capture(index);
     const name =
-      box.w > 8.6 * em && health === 'up' ? nameOf(process) : (nameOf(process).split(' ').at(-1) ?? '');
+      box.w > 8.6 * em && health === 'up'
+        ? processTitle(process)
+        : (processTitle(process).split(' ').at(-1) ?? '');
     const text = isOwner && box.w > 4.5 * em ? `${name} · ${say.story.stage.owner}` : name;
     return (
       <g key={process}>

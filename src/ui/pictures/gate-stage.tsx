@@ -1,30 +1,30 @@
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import type { GatePicture as Picture } from '../subjects/gate.ts';
-import { Spot } from '../stage/spot.tsx';
+import type { DdlGateData as Picture } from '../subjects/gate.ts';
+import { StageButton } from '../stage/spot.tsx';
 import { CaptureHandles } from './capture-handles.tsx';
-import { GatePicture, layoutGate } from './gate-picture.tsx';
-import { Sized } from './subject-picture.tsx';
+import { DdlGatePicture, layoutDdlGates } from './gate-picture.tsx';
+import { SizedContainer } from './subject-picture.tsx';
 
 /** Shows the table lanes on the stage, in place of the resolved-ts view (tide). A click on a table or its lane offers schema changes. */
-export function GateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
+export function DdlGateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
   return (
-    <Sized>
+    <SizedContainer>
       {(sheet) => {
-        const { lane, capture } = layoutGate(picture, sheet);
+        const { lane, capture } = layoutDdlGates(picture, sheet);
         const mendOf = (index: number) => ({
           ...capture(index),
           x: capture(index).x + capture(index).w - 5.4 * sheet.em,
         });
         return (
           <>
-            <GatePicture picture={picture} sheet={sheet} />
+            <DdlGatePicture picture={picture} sheet={sheet} />
             {picture.lanes.map(({ name, upstream }, index) => {
               const { x, y, w, h } = lane(index);
               return (
                 upstream !== null && (
-                  <Spot
+                  <StageButton
                     key={name}
                     target={refTo.table(name)}
                     name={say.pictures.gate.change(name)}
@@ -39,6 +39,6 @@ export function GateStage({ picture, frame }: { picture: Picture; frame: Frame }
           </>
         );
       }}
-    </Sized>
+    </SizedContainer>
   );
 }

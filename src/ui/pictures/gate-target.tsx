@@ -4,17 +4,17 @@ import { count } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isWrong } from '../subjects/gate-partitions.ts';
-import type { Message, Partitions } from '../subjects/gate-partitions.ts';
-import { Box, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import { isWrongMessage } from '../subjects/gate-partitions.ts';
+import type { MessageColumnState, Partitions } from '../subjects/gate-partitions.ts';
+import { Box, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 
 /** The parts drawn above and below the lanes of `gate-picture.tsx`: a table's card, and the partitions of a topic. */
 
 /** Returns a table's name, without the database if space is short: all tables are in one database. */
 export function tableName(name: string, room: number, em: number): string {
-  return widthOf(name, em) < room ? name : name.replace(/^bank\./, '');
+  return boldTextWidth(name, em) < room ? name : name.replace(/^bank\./, '');
 }
 
 const partsOf = ({ columns, indexes }: SqlTableRow) => [...columns, ...indexes.map(say.pictures.gate.index)];
@@ -34,7 +34,7 @@ export function TableCard({
   table: SqlTableRow;
   other: SqlTableRow | null;
   box: Rect;
-  sheet: Sheet;
+  sheet: DrawingArea;
   showsGaps?: boolean;
   isShort?: boolean;
 }) {
@@ -50,7 +50,7 @@ export function TableCard({
   });
   const pad = 0.4 * em;
   const room = box.w - 2 * pad;
-  const widthFor = (chip: (typeof chips)[number]) => widthOf(chip.words, 0.85 * em) + 0.8 * em;
+  const widthFor = (chip: (typeof chips)[number]) => boldTextWidth(chip.words, 0.85 * em) + 0.8 * em;
   const total = (list: typeof chips) => list.reduce((sum, chip) => sum + widthFor(chip) + 3, -3);
   // If the chips do not fit, the columns that both sides have lose their names first, from the left.
   for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
@@ -60,7 +60,8 @@ export function TableCard({
     isShort && other !== null
       ? words.rowsOf(count(table.rows), count(other.rows))
       : say.pictures.sink.rows(count(table.rows));
-  const rows = widthOf(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : count(table.rows);
+  const rows =
+    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : count(table.rows);
   const chipY = box.y + box.h - 1.55 * em;
   return (
     <>
@@ -71,7 +72,7 @@ export function TableCard({
         tone={other !== null && other.name !== table.name ? 'accent' : 'ink'}
         isBold
       >
-        {tableName(table.name, room - widthOf(rows, em), em)}
+        {tableName(table.name, room - boldTextWidth(rows, em), em)}
       </Text>
       <Text
         x={box.x + box.w - pad}
@@ -109,7 +110,7 @@ export function TableCard({
   );
 }
 
-const TONES: Readonly<Record<Message, Tone>> = {
+const TONES: Readonly<Record<MessageColumnState, Tone>> = {
   without: 'shallow',
   with: 'ink',
   early: 'accent',
@@ -117,14 +118,14 @@ const TONES: Readonly<Record<Message, Tone>> = {
 };
 
 /** A tile for each message of one table, oldest left. The partitions are aligned where ADD COLUMN arrived. */
-export function PartitionTapes({
+export function PartitionMessages({
   partitions: { column, tapes },
   box,
   sheet: { em, hasLabels },
 }: {
   partitions: Partitions;
   box: Rect;
-  sheet: Sheet;
+  sheet: DrawingArea;
 }) {
   const words = say.pictures.gate;
   const rowH = box.h / Math.max(1, tapes.length);
@@ -138,7 +139,7 @@ export function PartitionTapes({
     const y = box.y + partition * rowH;
     const h = rowH - Math.min(3, rowH * 0.2);
     // Shift the visible messages so that a wrong one is shown even if it is far from the schema change.
-    const from = Math.max(0, Math.min(after.findIndex(isWrong), after.length - fit));
+    const from = Math.max(0, Math.min(after.findIndex(isWrongMessage), after.length - fit));
     const tiles = [
       ...before
         .slice(-fit)

@@ -1,15 +1,15 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { crosses, type Histories } from '../subjects/histories.ts';
-import { Box, Drawing, firstFitting, Text, widthOf } from './drawing.tsx';
+import { crossesSyncpoint, type Histories } from '../subjects/histories.ts';
+import { Box, Drawing, firstFitting, Text, boldTextWidth } from './drawing.tsx';
 import { layoutHistories, type HistoriesLayout } from './layout-histories.ts';
 import { RecoveryCards } from './recovery-cards.tsx';
-import { useConcealed } from './use-concealed.ts';
-import { useGlide } from './use-glide.ts';
+import { useIsSpoilerHidden } from './use-concealed.ts';
+import { useAnimatedLayout } from './use-glide.ts';
 
 interface Props {
   readonly picture: Histories;
@@ -28,14 +28,14 @@ export function HistoriesPicture({
   left = 0,
 }: {
   picture: Histories;
-  sheet: Sheet;
+  sheet: DrawingArea;
   left?: number;
 }) {
   const pair = picture.pairs.at(-1);
-  const showsTool = !useConcealed('recovery-tool');
+  const showsTool = !useIsSpoilerHidden('recovery-tool');
   const settled = layoutHistories({ ...picture, isLost: picture.isLost && showsTool }, sheet, left);
-  const layout = useGlide(settled, pair?.primaryTs ?? TS_ZERO);
-  const hasTimestamps = !useConcealed('timestamps');
+  const layout = useAnimatedLayout(settled, pair?.primaryTs ?? TS_ZERO);
+  const hasTimestamps = !useIsSpoilerHidden('timestamps');
   const { band, lineX, em, tool } = layout;
   const { torn, missing } = picture.counts;
   const props = { picture, layout, hasTimestamps };
@@ -91,7 +91,7 @@ function Txn({
 }: Props & { txn: HistoriesLayout['txns'][number] }) {
   const { txnY, boxH, commitY, commits, band } = layout;
   return arrivals.map((at, row) => {
-    const isCrossing = crosses(ts, at, picture.pairs.at(-1));
+    const isCrossing = crossesSyncpoint(ts, at, picture.pairs.at(-1));
     const isWrong = state === 'torn' || isCrossing;
     const commit =
       commits.find((each) => each.ts === at) ??
@@ -182,7 +182,7 @@ function NextSyncpoint({
   const endX = Math.max(x, lineX, ...commits.map((commit) => commit.x + commit.step / 2));
   const bottom = band.y + band.h;
   // The due syncpoint's label shares a line with the last syncpoint's timestamp and the count of crossing rows.
-  const roomPx = 8 * em + (crossing > 0 ? widthOf(say.histories.cross(crossing), em) : 0);
+  const roomPx = 8 * em + (crossing > 0 ? boldTextWidth(say.histories.cross(crossing), em) : 0);
   return (
     <>
       <path
@@ -207,7 +207,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
   const words = say.histories;
   const pair = pairs.at(-1);
   const [above, below] = [band.y - 0.95 * em, band.y + band.h + 0.95 * em];
-  const w = widthOf(shortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
+  const w = boldTextWidth(shortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
   const ends =
     pair === undefined
       ? []
@@ -272,7 +272,7 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
     .slice(0, isNarrow || counts.whole === 0 ? 2 : 3)
     .map((state) => {
       const name = say.histories.counts[state === 'missing' && !isLost ? 'coming' : state];
-      return { state, name, w: widthOf(`${Math.max(10, counts[state])} ${name}`, em) + 2.2 * em };
+      return { state, name, w: boldTextWidth(`${Math.max(10, counts[state])} ${name}`, em) + 2.2 * em };
     });
   return entries.map(({ state, name }, i) => {
     const x = entries.slice(0, i + 1).reduce((from, { w }) => from - w, band.x + band.w + em);

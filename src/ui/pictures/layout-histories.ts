@@ -1,7 +1,7 @@
 import { clamp, rect } from '../base/geometry.ts';
-import { EM_MAX, type Sheet } from '../base/sheet.ts';
+import { EM_MAX, type DrawingArea } from '../base/sheet.ts';
 import type { Histories } from '../subjects/histories.ts';
-import { widthOf } from './drawing.tsx';
+import { boldTextWidth } from './drawing.tsx';
 
 export type HistoriesLayout = ReturnType<typeof layoutHistories>;
 
@@ -14,7 +14,7 @@ const WIDE_PX = 640;
  */
 export function layoutHistories(
   { txns, commits, pairs, isLost, rightSum }: Histories,
-  { w, h, hasLabels }: Sheet,
+  { w, h, hasLabels }: DrawingArea,
   axisX: number,
 ) {
   const left = w >= WIDE_PX ? axisX : 0;
@@ -35,7 +35,7 @@ export function layoutHistories(
     all.map((item, i) => ({ item, x: from + ((i + 0.5) * (to - from)) / slots, step: (to - from) / slots }));
   const before = <T>(all: readonly T[], slots: number) =>
     spread(all.slice(-slots).toReversed(), lineX - pad / 2, band.x + pad / 2, slots);
-  const foldW = (hidden: number) => (hidden > 0 && hasLabels ? widthOf(`+ ${hidden}`, em) + pad : 0);
+  const foldW = (hidden: number) => (hidden > 0 && hasLabels ? boldTextWidth(`+ ${hidden}`, em) + pad : 0);
 
   const boxH = clamp(band.h / 11, 0.6 * em, 1.1 * em);
   const commitH = clamp(band.h / 4, 1.7 * em, 3.3 * em);
@@ -91,5 +91,5 @@ export function layoutBetween(from: HistoriesLayout, to: HistoriesLayout, share:
 
 /** How many commits have room for their sums in `w` pixels. A box that is too narrow would be blank. */
 function boxesIn(w: number, sum: number | null, em: number): number {
-  return clamp(Math.floor(w / (widthOf(String(sum ?? 1_000), em) + 6)), 1, 4);
+  return clamp(Math.floor(w / (boldTextWidth(String(sum ?? 1_000), em) + 6)), 1, 4);
 }

@@ -7,7 +7,7 @@ import { shortKey } from '../base/short.ts';
 import type { KeyAxis } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
-import { firstFitting, widthOf } from './drawing.tsx';
+import { firstFitting, boldTextWidth } from './drawing.tsx';
 import { EM_MAX } from '../base/sheet.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { tableOfKey } from '../../model/record-key.ts';
@@ -120,7 +120,7 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
         label,
         region: column.regions[0],
         x: column.x + ((i + 0.5) * column.w) / shown.length,
-        w: Math.max(3, Math.min(room - 4, widthOf(label, em) + 1.6 * em)),
+        w: Math.max(3, Math.min(room - 4, boldTextWidth(label, em) + 1.6 * em)),
       };
     });
   });

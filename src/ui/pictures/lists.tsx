@@ -4,7 +4,7 @@ import { upstreamRegions } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { nameOf } from './drawing.tsx';
+import { processTitle } from './drawing.tsx';
 import { statusOf } from './status.ts';
 import './lists.css';
 
@@ -40,7 +40,7 @@ export function CaptureList({ frame: { captures, changefeeds } }: { frame: Frame
     <ul className="subject-list">
       {captures.map(({ process, health, owner }) => (
         <li key={process} data-parts={refTo.process(process)} data-down={health !== 'up' || undefined}>
-          <b>{nameOf(process)}</b>
+          <b>{processTitle(process)}</b>
           {(owner || health !== 'up') && <mark>{statusOf(health, say.story.stage.owner)}</mark>}
         </li>
       ))}

@@ -1,20 +1,20 @@
 import { formatMoment } from '../../model/time.ts';
-import { indexesIn, LogEntries, LogKey, writeWords } from '../causes/log-entries.tsx';
+import { indexesThatFit, LogEntries, LogLegend, formatWrite } from '../causes/log-entries.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { toldTooEarly, type LogPicture as Picture } from '../subjects/log.ts';
-import type { Sheet } from '../base/sheet.ts';
-import { useConcealed } from './use-concealed.ts';
+import { ackedWithoutMajority, type LogPicture as Picture } from '../subjects/log.ts';
+import type { DrawingArea } from '../base/sheet.ts';
+import { useIsSpoilerHidden } from './use-concealed.ts';
 
 const KEY_PX = 20;
 const ROW_MAX_PX = 92;
 
 /** The stand-alone picture of a Region's Raft log, with a row for each store. */
-export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+export function LogPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { hasLabels } = sheet;
-  const hidesTerms = useConcealed('terms');
+  const hidesTerms = useIsSpoilerHidden('terms');
   const hasKey = hasLabels && !hidesTerms;
-  const told = hidesTerms ? toldTooEarly(picture) : undefined;
+  const told = hidesTerms ? ackedWithoutMajority(picture) : undefined;
   // Log entries have a fixed font size, so a wide picture is scaled up as a whole.
   const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
   const [w, h] = [sheet.w / scale, sheet.h / scale];
@@ -24,7 +24,7 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
   );
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
-  const indexes = indexesIn(picture, w - nameW, hasLabels ? undefined : 44).filter(
+  const indexes = indexesThatFit(picture, w - nameW, hasLabels ? undefined : 44).filter(
     (index) => !hidesTerms || !beginsTerm(picture, index),
   );
   const roles = { ...say.roles, down: say.story.stage.health.down };
@@ -52,10 +52,10 @@ export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet 
           <LogEntries log={picture} row={row} indexes={indexes} w={w - nameW} h={rowH - 2 * pad} />
         </div>
       ))}
-      {hasKey && <LogKey hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
+      {hasKey && <LogLegend hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
       {told && (
         <figcaption className="log-told">
-          {say.causes.log.toldAt(writeWords(told), formatMoment(told.at))}
+          {say.causes.log.toldAt(formatWrite(told), formatMoment(told.at))}
         </figcaption>
       )}
     </figure>

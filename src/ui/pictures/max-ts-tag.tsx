@@ -1,10 +1,10 @@
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { rect } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { Text, widthOf } from './drawing.tsx';
+import { Text, boldTextWidth } from './drawing.tsx';
 import type { Clock } from '../subjects/clocks.ts';
 
 type Tag = NonNullable<ReturnType<typeof layoutTag>>;
@@ -18,7 +18,7 @@ export function layoutTag(
   x: (ts: Ts) => number,
   y: number,
   rowH: number,
-  { w: sheetW, em }: Sheet,
+  { w: sheetW, em }: DrawingArea,
 ) {
   if (tag === undefined) return null;
   const words = say.maxTs;
@@ -30,7 +30,8 @@ export function layoutTag(
   const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
   const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
   const choices = tag.ts === TS_ZERO ? [[name]] : [...(sheetW > 480 ? [full] : []), [name], [words.tag('')]];
-  const widthOfAll = (all: readonly string[]) => Math.max(...all.map((line) => widthOf(line, px))) + 1.7 * px;
+  const widthOfAll = (all: readonly string[]) =>
+    Math.max(...all.map((line) => boldTextWidth(line, px))) + 1.7 * px;
   const lines = choices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [''];
   const [w, h] = [widthOfAll(lines), Math.min(rowH - 2, (0.6 + 1.2 * lines.length) * px)];
   return {
@@ -43,7 +44,7 @@ export function layoutTag(
 }
 
 /** True if the max-ts tag should be drawn. In a narrow row it gives way to the reading of a clock that is behind, which matters more. */
-export function isInView(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
+export function isTagVisible(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
   return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }
 

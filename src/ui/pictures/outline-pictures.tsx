@@ -1,14 +1,14 @@
 import { firstTrue } from '../base/first-true.ts';
-import { age, tenths } from '../strings/format.ts';
+import { age, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { Cell, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
-import { Box, Drawing, nameOf, Text } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import type { ReplicaCellState, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
+import { Box, Drawing, processTitle, Text } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 
-const CELLS: Readonly<Record<Exclude<Cell, 'none'>, Tone>> = {
+const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, Tone>> = {
   leader: 'ink',
   follower: 'hollow',
   learner: 'plain',
@@ -18,7 +18,7 @@ const CELLS: Readonly<Record<Exclude<Cell, 'none'>, Tone>> = {
 };
 
 /** A row for each store and a column for each Region, as on the stage. */
-export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: Sheet }) {
+export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: DrawingArea }) {
   const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
   return (
     <Drawing sheet={sheet} name={say.pictures.cluster}>
@@ -28,7 +28,7 @@ export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sh
 }
 
 /** Returns the box for the Region columns, leaving room for labels on the left. */
-function columnsBox({ w, em, hasLabels }: Sheet, y: number, h: number): Rect {
+function columnsBox({ w, em, hasLabels }: DrawingArea, y: number, h: number): Rect {
   const left = hasLabels ? 6.4 * em : 0;
   return rect(left, y, w - left, h);
 }
@@ -42,7 +42,7 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
     return (
       <g key={id}>
         <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
-          {nameOf(`store-${id}`)}
+          {processTitle(`store-${id}`)}
         </Text>
         <Box {...band} tone={firstTrue({ dead: health !== 'up', pale: isTroubled }, 'band')} />
         {health !== 'down' &&
@@ -83,7 +83,7 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
  * A simplified resolved-ts view (tide) below the stores, with age increasing downwards. Each column is filled up to its Region's resolved
  * ts, and is dark below the checkpoint.
  */
-export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: Sheet }) {
+export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: DrawingArea }) {
   const { columns, checkpointAgeMs } = picture;
   const { h, em } = sheet;
   const words = say.story.stage;
@@ -154,7 +154,13 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: S
 }
 
 /** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
-export function ViewsOutline({ picture: { clusters }, sheet }: { picture: ViewsPicture; sheet: Sheet }) {
+export function ViewsOutline({
+  picture: { clusters },
+  sheet,
+}: {
+  picture: ViewsPicture;
+  sheet: DrawingArea;
+}) {
   const { w, h, em, hasLabels } = sheet;
   const mostUs = Math.max(
     4_000_000,
@@ -181,7 +187,7 @@ export function ViewsOutline({ picture: { clusters }, sheet }: { picture: ViewsP
               )}
               {nameW > 0 && (
                 <Text x={0} y={bar.y + bar.h / 2} tone="ink">
-                  {name} {ageUs !== null && tenths(ageUs)}
+                  {name} {ageUs !== null && secondsWithTenths(ageUs)}
                 </Text>
               )}
             </g>

@@ -5,7 +5,7 @@ import { clamp, type Point, type Rect } from '../base/geometry.ts';
 import { say, tell } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { Histories } from '../subjects/histories.ts';
-import { Arrow, Box, Statement, Text, widthOf } from './drawing.tsx';
+import { Arrow, Box, SqlText, Text, boldTextWidth } from './drawing.tsx';
 import type { HistoriesLayout } from './layout-histories.ts';
 
 interface Props {
@@ -70,7 +70,7 @@ export function RecoveryCards(props: Props) {
 function Sum({ picture: { sum, rightSum }, layout: { em, lineX }, box: { x, y, h } }: Props) {
   if (sum === null || rightSum === null) return null;
   const words = say.histories;
-  const size = Math.min(4.6, h / em - 4, (lineX - x - 2 * em) / widthOf(String(rightSum), em));
+  const size = Math.min(4.6, h / em - 4, (lineX - x - 2 * em) / boldTextWidth(String(rightSum), em));
   return (
     <>
       <Text x={x + em} y={y + 1.2 * em} size={1.1}>
@@ -178,11 +178,11 @@ function Sql({
         tone={state === 'running' ? 'pale' : 'card'}
       />
       {shown.map((row, i) => (
-        <Statement
+        <SqlText
           key={row.key}
           x={x + 0.8 * em}
           y={yOf(i)}
-          w={w - 1.6 * em - widthOf(more, em)}
+          w={w - 1.6 * em - boldTextWidth(more, em)}
           px={em}
           text={shortSql(row) ?? row.key}
         />

@@ -1,16 +1,16 @@
 import type { Frame, RelayingRow } from '../../model/frame.ts';
 import { clamp, rect, type Point, type Rect } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
-import { Box, Text, widthOf } from './drawing.tsx';
+import { Box, Text, boldTextWidth } from './drawing.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
 
 interface Props {
   readonly picture: Picture;
   readonly frame: Frame;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
   readonly detail: 'zones' | 'messages';
 }
 
@@ -42,7 +42,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   const size = isNarrow ? 1.2 : 1;
   const em = size * sheet.em;
   const lines = note?.lines ?? [];
-  const cardW = Math.max(0, ...lines.map((line) => widthOf(line, em))) + 1.6 * em;
+  const cardW = Math.max(0, ...lines.map((line) => boldTextWidth(line, em))) + 1.6 * em;
   const cardH = (0.8 + 1.35 * lines.length) * em;
   // Keep the envelope clear of the zone's name at the right edge.
   const envelopeMaxX = w - 3.6 * sheet.em - em;

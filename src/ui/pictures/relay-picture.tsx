@@ -6,8 +6,8 @@ import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
-import { Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import { Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
 import { statusOf } from './status.ts';
 
 /**
@@ -17,7 +17,7 @@ import { statusOf } from './status.ts';
 const BYTES_PER_EM = 160_000;
 
 /** Lays out zones and stores, with the leader's zone on the left. In the other zones, the agent or a voter is placed nearest to the leader. */
-export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, headEm = 1.7) {
+export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: DrawingArea, headEm = 1.7) {
   const [top, bottom] = hasLabels ? [headEm * em, h - 3 * em] : [0, h - 2.6 * em];
   const storeW = Math.min(5.6 * em, Math.max(w * 0.17, Math.min(3.8 * em, w * 0.2)));
   const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
@@ -49,7 +49,7 @@ const RANKS: readonly RelayStore['role'][] = ['leader', 'relay', 'follower', 'le
 
 interface Props {
   readonly picture: Picture;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
   readonly title?: string;
   readonly against?: number | null;
   /** The space above the zones, in em. */
@@ -72,8 +72,8 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
   const paid = copies.filter(({ isPaid }) => isPaid);
   const saved = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
   const terms = saved > 0.02 ? ` ${words.aMonth} · −${Math.round(saved * 100)} %` : ` ${words.aMonth}`;
-  const billW = hasBill ? widthOf(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + widthOf(terms, em) : 0;
-  const showsCount = usdPerMonth !== null && billW + widthOf(words.paid(paid.length), em) < w;
+  const billW = hasBill ? boldTextWidth(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + boldTextWidth(terms, em) : 0;
+  const showsCount = usdPerMonth !== null && billW + boldTextWidth(words.paid(paid.length), em) < w;
   const ribbons = copies.flatMap((copy) => {
     const [from, to] = [stores.get(copy.from), stores.get(copy.to)];
     if (from === undefined || to === undefined) return [];
@@ -190,7 +190,7 @@ function Store({ store: { id, health, role }, box, em }: { store: RelayStore; bo
         size={0.95}
         isBold
       >
-        {nameOf(`store-${id}`)}
+        {processTitle(`store-${id}`)}
       </Text>
       {hasTwoLines && (
         <Text

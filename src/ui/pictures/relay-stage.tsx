@@ -1,23 +1,29 @@
 import { useMemo } from 'react';
 import { usd } from '../strings/format.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { applyClick } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { relayAt } from '../subjects/relay.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
-import { useVenue } from '../widgets/use-venue.ts';
+import { useDisplayMode } from '../widgets/use-venue.ts';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
-import { Sized } from './subject-picture.tsx';
+import { SizedContainer } from './subject-picture.tsx';
 import type { Frame } from '../../model/frame.ts';
-import type { Panes } from '../../scenario/library/staging.ts';
+import type { PaneOptions } from '../../scenario/library/staging.ts';
 import { RelayDetails } from './relay-details.tsx';
-import type { Compared } from '../subjects/sides.ts';
+import type { DesignComparison } from '../subjects/sides.ts';
 
 /** Shows this run beside the same run with the other replication mode. The leader can be dragged to another voter, which affects both runs. */
-export function RelayStage({ picture: alone, compared }: { picture: Picture; compared: Compared | null }) {
+export function RelayStage({
+  picture: alone,
+  compared,
+}: {
+  picture: Picture;
+  compared: DesignComparison | null;
+}) {
   const { controller } = usePage();
-  const { isPhone } = useVenue();
+  const { isPhone } = useDisplayMode();
   const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
   // Both halves show the same moment, or the saving would depend on the machine.
   const [picture, other] = useMemo(() => {
@@ -32,7 +38,7 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
   const leader = stores.find(({ role }) => role === 'leader');
   const against = other?.usdPerMonth ?? null;
   const own = (
-    <Sized key="own">
+    <SizedContainer key="own">
       {(sheet) => {
         const boxes = layoutRelay(picture, sheet).stores;
         const box = boxes.get(leader?.id ?? 0);
@@ -40,7 +46,7 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
           const to = boxes.get(id);
           if (to === undefined || health !== 'up' || (role !== 'relay' && role !== 'follower')) return [];
           const take = () =>
-            void actAlone(controller, { do: 'transferLeader', region: picture.region, store: id });
+            void applyClick(controller, { do: 'transferLeader', region: picture.region, store: id });
           return { box: to, name: words.to(id), take };
         });
         return (
@@ -53,10 +59,10 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
           </>
         );
       }}
-    </Sized>
+    </SizedContainer>
   );
   const beside = !isPhone && (
-    <Sized key="other">
+    <SizedContainer key="other">
       {(sheet) =>
         other === null ? (
           <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
@@ -64,13 +70,13 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
           <RelayPicture picture={other} sheet={sheet} title={otherTitle} against={picture.usdPerMonth} />
         )
       }
-    </Sized>
+    </SizedContainer>
   );
   return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
 }
 
 /** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */
-export function LessonRibbons({
+export function LessonRelayPicture({
   picture,
   frame,
   baseline,
@@ -79,19 +85,19 @@ export function LessonRibbons({
   picture: Picture;
   frame: Frame;
   baseline: Frame | undefined;
-  ribbons: NonNullable<Panes['ribbons']>;
+  ribbons: NonNullable<PaneOptions['ribbons']>;
 }) {
   const words = say.pictures.relay;
   if (ribbons === 'zones' || ribbons === 'messages')
     return (
-      <Sized>
+      <SizedContainer>
         {(sheet) => <RelayDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />}
-      </Sized>
+      </SizedContainer>
     );
   const half = (drawn: Picture | undefined, title: string) => (
-    <Sized>
+    <SizedContainer>
       {(sheet) => drawn && <RelayPicture picture={drawn} sheet={sheet} title={title} hasBill={false} />}
-    </Sized>
+    </SizedContainer>
   );
   return (
     <div className="subject-pair max-[700px]:flex-col">

@@ -1,11 +1,11 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, tenths } from '../strings/format.ts';
+import { count, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import type { SinkPicture as Picture, SinkTarget, Tape, Tile } from '../subjects/sink.ts';
-import { Arrow, Box, Drawing, firstFitting, nameOf, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import type { SinkPicture as Picture, SinkTarget, ArrivalSequence, ArrivedItem } from '../subjects/sink.ts';
+import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
 
@@ -16,7 +16,7 @@ const BACKLOG_HIGH = 120;
 const STRIPES_MAX = 7;
 
 /** Returns the horizontal extent of the rows of arrived messages (tapes), and the captures' boxes above them. */
-export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
+export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: DrawingArea) {
   const isWide = w > 40 * em;
   const left = !hasLabels ? 0 : (isWide ? 7.2 : 4) * em;
   const margin = isWide || !hasLabels ? 7 : 5.4;
@@ -32,7 +32,7 @@ export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: 
 }
 
 /** Shows what has arrived in a queue, a bucket or a database, oldest on the left. Duplicates are magenta. */
-export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { senders, targets } = picture;
   const { h, em, hasLabels, w } = sheet;
   const words = say.pictures.sink;
@@ -106,7 +106,15 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
   );
 }
 
-function Sender({ sender, box, sheet }: { sender: Picture['senders'][number]; box: Rect; sheet: Sheet }) {
+function Sender({
+  sender,
+  box,
+  sheet,
+}: {
+  sender: Picture['senders'][number];
+  box: Rect;
+  sheet: DrawingArea;
+}) {
   const { process, health, sends, waiting } = sender;
   const words = say.pictures.sink;
   const state = statusOf(health, waiting > 0 ? words.waiting(count(waiting)) : '');
@@ -117,7 +125,7 @@ function Sender({ sender, box, sheet }: { sender: Picture['senders'][number]; bo
         <Box {...box} w={box.w * Math.min(1, waiting / BACKLOG_FULL)} tone="accent" />
       )}
       <Text x={box.x + 0.6 * sheet.em} y={box.y + box.h / 2} tone={sends ? 'on' : 'ink'} isBold>
-        {box.w > 13 * sheet.em || state === '' ? nameOf(process) : process.slice(-1).toUpperCase()}
+        {box.w > 13 * sheet.em || state === '' ? processTitle(process) : process.slice(-1).toUpperCase()}
         {state !== '' && ` · ${state}`}
       </Text>
     </>
@@ -126,9 +134,9 @@ function Sender({ sender, box, sheet }: { sender: Picture['senders'][number]; bo
 
 interface TapeProps {
   readonly target: SinkTarget;
-  readonly tape: Tape;
+  readonly tape: ArrivalSequence;
   readonly box: Rect;
-  readonly sheet: Sheet;
+  readonly sheet: DrawingArea;
   readonly followed: string | null;
   readonly rise: number;
 }
@@ -146,7 +154,7 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
     ...before.map((tile, index) => ({ tile, x: cut - (before.length - index) * step })),
     ...after.map((tile, index) => ({ tile, x: cut + (index + 1) * step })),
   ];
-  const middleOf = (is: Tile['is']) => {
+  const middleOf = (is: ArrivedItem['is']) => {
     const xs = placed.filter(({ tile }) => tile.is === is).map(({ x }) => x + step / 2);
     return xs.length === 0 ? null : xs.reduce((sum, x) => sum + x, 0) / xs.length;
   };
@@ -172,7 +180,7 @@ function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps
   );
 }
 
-const TONES: Readonly<Record<Tile['is'], Tone>> = {
+const TONES: Readonly<Record<ArrivedItem['is'], Tone>> = {
   new: 'shallow',
   original: 'pale',
   repeat: 'accent',
@@ -186,7 +194,7 @@ function TileMark({
   isFollowed,
   em,
 }: {
-  tile: Tile;
+  tile: ArrivedItem;
   box: Rect;
   isFiles: boolean;
   isFollowed: boolean;
@@ -213,7 +221,7 @@ function TileMark({
         ))}
         {hasCount && (
           <Text x={box.x + box.w / 2} y={box.y + box.h - 1.1 * em} align="middle" size={0.85} tone="ink">
-            {widthOf(rows, 0.85 * em) < box.w ? rows : count(tile.rows)}
+            {boldTextWidth(rows, 0.85 * em) < box.w ? rows : count(tile.rows)}
           </Text>
         )}
       </>
@@ -244,13 +252,13 @@ function Balances({
 }: {
   balances: NonNullable<SinkTarget['balances']>;
   box: Rect;
-  sheet: Sheet;
+  sheet: DrawingArea;
 }) {
   const step = box.w / each.length;
   const most = Math.max(1, ...each);
   const x = (box.x + box.w + sheet.w) / 2 + 0.3 * sheet.em;
   const y = box.y + box.h / 2;
-  const size = Math.min(1.8, (2 * (sheet.w - x) - 0.4 * sheet.em) / widthOf(count(sum), sheet.em));
+  const size = Math.min(1.8, (2 * (sheet.w - x) - 0.4 * sheet.em) / boldTextWidth(count(sum), sheet.em));
   const tone = sum === expected ? 'ink' : 'accent';
   return (
     <>
@@ -298,7 +306,7 @@ function Figure({
   y: number;
   figure: number;
   words: string;
-  sheet: Sheet;
+  sheet: DrawingArea;
 }) {
   const tone = figure > 0 ? 'accent' : 'quiet';
   return (
@@ -335,7 +343,7 @@ function Lag({
 }) {
   return (
     <Text {...{ x, y }} tone={health === 'up' ? 'ink' : 'accent'} isBold size={0.9}>
-      {lagUs !== null && firstFitting(say.pictures.sink.lag(tenths(lagUs)), 0.9 * em, room)}
+      {lagUs !== null && firstFitting(say.pictures.sink.lag(secondsWithTenths(lagUs)), 0.9 * em, room)}
     </Text>
   );
 }

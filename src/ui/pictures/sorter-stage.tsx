@@ -1,5 +1,5 @@
 import type { TargetRow } from '../../model/frame.ts';
-import type { SentLine, SorterView } from '../../model/sorter-view.ts';
+import type { SentCommit, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
@@ -8,9 +8,9 @@ import type { RowProps } from '../stage/spot.tsx';
 import { count, shortTs, withoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureHandles } from './capture-handles.tsx';
-import { Arrow, Box, Drawing, firstFitting, Statement, Text } from './drawing.tsx';
+import { Arrow, Box, Drawing, firstFitting, SqlText, Text } from './drawing.tsx';
 import { layoutSorter, rowName, type SorterLayout } from './layout-sorter.ts';
-import { Sized } from './subject-picture.tsx';
+import { SizedContainer } from './subject-picture.tsx';
 
 interface Props {
   readonly view: SorterView;
@@ -28,7 +28,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
   const isComplete =
     !isResolvedTsRefuted(outcome) && outcome.delivery.every((each) => isCompleteToCheckpoint(outcome, each));
   return (
-    <Sized>
+    <SizedContainer>
       {(sheet) => {
         const layout = layoutSorter(view, sheet, axis, stage.header, !conceals.includes('timestamps'));
         const { em, left, axisW, markY, floorY, newer } = layout;
@@ -76,7 +76,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
           </>
         );
       }}
-    </Sized>
+    </SizedContainer>
   );
 }
 
@@ -302,7 +302,7 @@ function Sent({
   box,
   layout: { em, isNarrow },
 }: {
-  line: SentLine;
+  line: SentCommit;
   box: Rect;
   layout: SorterLayout;
 }) {
@@ -326,7 +326,7 @@ function Sent({
             {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
-          <Statement key={key} {...at} {...{ w, px }} text={withoutPadding(text)} />
+          <SqlText key={key} {...at} {...{ w, px }} text={withoutPadding(text)} />
         );
       })}
     </g>

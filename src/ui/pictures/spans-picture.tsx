@@ -1,13 +1,13 @@
 import { firstTrue } from '../base/first-true.ts';
-import { count, tenths } from '../strings/format.ts';
+import { count, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
-import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
-import type { Sheet } from '../base/sheet.ts';
+import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
+import type { DrawingArea } from '../base/sheet.ts';
 import { tableName } from './gate-target.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { statusOf } from './status.ts';
@@ -15,7 +15,7 @@ import { statusOf } from './status.ts';
 const SQUARES_MAX = 5;
 
 /** A lane for each capture and a column for each span. Two captures that can write in one column are framed. */
-export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
+export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
   const { captures, columns } = picture;
   const { em } = sheet;
   const words = say.pictures.spans;
@@ -37,7 +37,7 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
             {rowsPerS !== undefined && <title>{say.range.rowRate(count(rowsPerS))}</title>}
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
             <Text x={0} y={box.y + box.h / 2 - (role === '' ? 0 : 0.55 * em)} tone="ink" isBold>
-              {nameOf(process)}
+              {processTitle(process)}
             </Text>
             <Text
               x={0}
@@ -65,7 +65,7 @@ function withLoad(office: string, rowsPerS: number, room: number, em: number): s
   const choices = say.pictures.spans
     .load(count(rowsPerS))
     .map((load) => (office === '' ? load : `${office} ${load}`));
-  return choices.find((each) => widthOf(each, 0.85 * em) <= room) ?? office;
+  return choices.find((each) => boldTextWidth(each, 0.85 * em) <= room) ?? office;
 }
 
 interface ColumnProps {
@@ -90,7 +90,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
   const [first = 0, last = first] = [writers[0], writers.at(-1)];
   return (
     <g data-parts={table === undefined ? undefined : refTo.table(table)}>
-      {head.w + (table === undefined ? 0 : 14) > widthOf(range, em) && (
+      {head.w + (table === undefined ? 0 : 14) > boldTextWidth(range, em) && (
         <Text x={middle} y={0.7 * em} align="middle">
           {range}
         </Text>
@@ -174,7 +174,7 @@ function Fenced({ rows, box, em }: { rows: number; box: Rect; em: number }) {
     <g data-mark="fenced">
       <Box {...box} tone="pale" round={6} />
       <Text x={box.x + box.w / 2} y={box.y + box.h / 2} align="middle" tone="accent" isBold>
-        {say.pictures.spans.fenced(rows).find((each) => widthOf(each, em) < box.w) ?? '✕'}
+        {say.pictures.spans.fenced(rows).find((each) => boldTextWidth(each, em) < box.w) ?? '✕'}
       </Text>
     </g>
   );
@@ -182,7 +182,7 @@ function Fenced({ rows, box, em }: { rows: number; box: Rect; em: number }) {
 
 function lagWords({ lagUs, isLate }: ColumnProps['span'], hasRoom: boolean): string {
   if (lagUs === null) return isLate ? say.pictures.spans.waits : '';
-  return hasRoom ? say.story.stage.behind(lagUs) : tenths(lagUs);
+  return hasRoom ? say.story.stage.behind(lagUs) : secondsWithTenths(lagUs);
 }
 
 interface HeldProps {

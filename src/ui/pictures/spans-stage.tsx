@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { applyClick } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
@@ -7,7 +7,7 @@ import { CaptureHandles } from './capture-handles.tsx';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { SpansPicture } from './spans-picture.tsx';
-import { Sized } from './subject-picture.tsx';
+import { SizedContainer } from './subject-picture.tsx';
 
 /** The spans in place of the stage's lanes: a capture can be chosen, and a span dragged to another capture. */
 export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame }) {
@@ -15,7 +15,7 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
   const { changefeed, captures, columns } = picture;
   const words = say.story.stage;
   return (
-    <Sized>
+    <SizedContainer>
       {(sheet) => {
         const { lane, cell } = layoutSpans(captures.length, columns.length, sheet);
         return (
@@ -35,7 +35,7 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
                   : {
                       box: cell(row, column),
                       name: say.pictures.spans.to(say.story.process(to)),
-                      take: () => void actAlone(controller, { do: 'moveSpan', changefeed, key, to }),
+                      take: () => void applyClick(controller, { do: 'moveSpan', changefeed, key, to }),
                     },
               );
               const name = say.pictures.spans.move(table ?? words.range(startWords, endWords));
@@ -46,6 +46,6 @@ export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame 
           </>
         );
       }}
-    </Sized>
+    </SizedContainer>
   );
 }

@@ -4,17 +4,17 @@ import type { Spoiler } from '../../scenario/library/staging.ts';
 import { pictureOf } from '../subjects/picture.ts';
 import { withoutThroughput } from '../subjects/spans.ts';
 import { CaptureHandles } from './capture-handles.tsx';
-import { GateStage } from './gate-stage.tsx';
+import { DdlGateStage } from './gate-stage.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
 import { CaptureList, RegionList } from './lists.tsx';
-import { LessonRibbons, RelayStage } from './relay-stage.tsx';
+import { LessonRelayPicture, RelayStage } from './relay-stage.tsx';
 import { layoutSink, SinkPicture } from './sink-picture.tsx';
 import { SpansStage } from './spans-stage.tsx';
-import { Sized, SubjectPicture } from './subject-picture.tsx';
+import { SizedContainer, SubjectPicture } from './subject-picture.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
-import { receiptAt } from '../causes/receipt.ts';
+import { bankReceiptAt } from '../causes/receipt.ts';
 import type { RowProps } from '../stage/spot.tsx';
-import { comparedNow } from '../state/baseline.ts';
+import { currentComparison } from '../state/baseline.ts';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */
 export function StageSubject({
@@ -31,15 +31,20 @@ export function StageSubject({
     [subject, frame, records, changefeed],
   );
   const receipt = useMemo(
-    () => (subject.is === 'accounts' && subject.isDownstream !== true ? receiptAt(frame, records) : null),
+    () => (subject.is === 'accounts' && subject.isDownstream !== true ? bankReceiptAt(frame, records) : null),
     [subject, frame, records],
   );
-  const compared = comparedNow(state);
+  const compared = currentComparison(state);
   if (picture.is === 'relay')
     return ribbons === undefined ? (
       <RelayStage picture={picture} compared={compared} />
     ) : (
-      <LessonRibbons picture={picture} frame={frame} baseline={compared?.baseline?.frame} ribbons={ribbons} />
+      <LessonRelayPicture
+        picture={picture}
+        frame={frame}
+        baseline={compared?.baseline?.frame}
+        ribbons={ribbons}
+      />
     );
   return (
     <>
@@ -49,9 +54,9 @@ export function StageSubject({
       )}
       {lists === 'captures' && <CaptureList frame={frame} />}
       {picture.is === 'histories' ? (
-        <Sized>
+        <SizedContainer>
           {(sheet) => <HistoriesPicture picture={picture} sheet={sheet} left={layout.header.x} />}
-        </Sized>
+        </SizedContainer>
       ) : (
         <WithHandles picture={picture} frame={frame} conceals={conceals} />
       )}
@@ -77,11 +82,11 @@ function WithHandles({
         />
       );
     case 'gate':
-      return <GateStage picture={picture} frame={frame} />;
+      return <DdlGateStage picture={picture} frame={frame} />;
     case 'sink':
       if (conceals.includes('captures')) return <SubjectPicture picture={{ ...picture, senders: [] }} />;
       return (
-        <Sized>
+        <SizedContainer>
           {(sheet) => {
             const { sender } = layoutSink(picture, sheet);
             const mendOf = (index: number) => ({
@@ -95,7 +100,7 @@ function WithHandles({
               </>
             );
           }}
-        </Sized>
+        </SizedContainer>
       );
     default:
       return <SubjectPicture picture={picture} />;

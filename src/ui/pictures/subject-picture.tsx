@@ -6,9 +6,9 @@ import { AccountsPicture } from './accounts-picture.tsx';
 import { AlertsPicture } from './alerts-picture.tsx';
 import { ClocksPicture } from './clocks-picture.tsx';
 import { CopiesPicture } from './copies-picture.tsx';
-import { sheetOf } from '../base/sheet.ts';
-import type { Sheet } from '../base/sheet.ts';
-import { GatePicture } from './gate-picture.tsx';
+import { drawingAreaOf } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
+import { DdlGatePicture } from './gate-picture.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
 import { LogPicture } from './log-picture.tsx';
 import { ClusterOutline, TideOutline, ViewsOutline } from './outline-pictures.tsx';
@@ -20,26 +20,26 @@ import './subject.css';
 
 /** The picture of a story's subject: on the stage, in each half of the "Now break it" screen, and as a thumbnail. It fills its parent. */
 export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
-  return <Sized hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</Sized>;
+  return <SizedContainer hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</SizedContainer>;
 }
 
-export function Sized({
+export function SizedContainer({
   hasLabels = true,
   children,
 }: {
   hasLabels?: boolean;
-  children: (sheet: Sheet) => ReactNode;
+  children: (sheet: DrawingArea) => ReactNode;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   return (
     <div ref={box} className="subject-frame">
-      {size.w > 0 && size.h > 0 && children(sheetOf(size, hasLabels))}
+      {size.w > 0 && size.h > 0 && children(drawingAreaOf(size, hasLabels))}
     </div>
   );
 }
 
-function drawn(picture: Picture, sheet: Sheet): ReactNode {
+function drawn(picture: Picture, sheet: DrawingArea): ReactNode {
   switch (picture.is) {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
@@ -50,7 +50,7 @@ function drawn(picture: Picture, sheet: Sheet): ReactNode {
     case 'sink':
       return <SinkPicture picture={picture} sheet={sheet} />;
     case 'gate':
-      return <GatePicture picture={picture} sheet={sheet} />;
+      return <DdlGatePicture picture={picture} sheet={sheet} />;
     case 'spans':
       return <SpansPicture picture={picture} sheet={sheet} />;
     case 'relay':

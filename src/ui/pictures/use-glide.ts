@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { Ts } from '../../model/ts.ts';
 import { useUi } from '../state/context.ts';
-import { framedLesson } from '../state/lesson.ts';
+import { openLessonOf } from '../state/lesson.ts';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { layoutBetween, type HistoriesLayout } from './layout-histories.ts';
 
@@ -11,8 +11,8 @@ const GLIDE_MS = 800;
  * Animates the layout of the histories picture when a new syncpoint rearranges it. Only lessons animate, so that the reader can follow the
  * syncpoint's line.
  */
-export function useGlide(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
-  const isWanted = useUi((state) => !state.reducedMotion && framedLesson(state) !== null);
+export function useAnimatedLayout(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
+  const isWanted = useUi((state) => !state.reducedMotion && openLessonOf(state) !== null);
   const last = useRef({ layout, syncpoint });
   const [glide, setGlide] = useState<{ from: HistoriesLayout; share: number } | null>(null);
   useLayoutEffect(() => {

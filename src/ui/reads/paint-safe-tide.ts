@@ -1,27 +1,35 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { dot, faded, level, stroke, upright, widthOf, write } from '../base/pen.ts';
-import type { Lettering } from '../base/pen.ts';
+import {
+  drawDot,
+  withOpacity,
+  horizontalLine,
+  stroke,
+  verticalLine,
+  widthOf,
+  drawText,
+} from '../base/pen.ts';
+import type { TextStyle } from '../base/pen.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import type { Ease } from '../chart/easing.ts';
 import { gutterOf } from '../stage/layout.ts';
-import { arrowhead } from '../stage/paint-writes.ts';
+import { paintArrowhead } from '../stage/paint-writes.ts';
 import { xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { tenths } from '../strings/format.ts';
+import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { paintLine } from '../tide/paint-line.ts';
-import { ageOf, LINES_MAX, paintWater } from '../tide/paint-tide.ts';
-import { askedAgeUs, isLatest, readersAt, shownReader } from './readers.ts';
+import { paintCauseLine } from '../tide/paint-line.ts';
+import { ageOf, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-tide.ts';
+import { requestedStalenessUs, hasJustEnded, readersAt, shownReader } from './readers.ts';
 import type { Reader } from './readers.ts';
-import { holdOfSafeTs, oldestInZone, safeWaters } from './safe-water.ts';
-import type { SafeWater } from './safe-water.ts';
+import { causeLineOfSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-water.ts';
+import type { SafeTsColumn } from './safe-water.ts';
 import type { Ts } from '../../model/ts.ts';
 import { hatch } from '../base/canvas.ts';
 
 /** A column's resolved ts and safe ts as y coordinates; null for a timestamp that the column lacks. */
-interface Levels extends SafeWater {
+interface Levels extends SafeTsColumn {
   readonly resolvedY: number | null;
   readonly safeY: number | null;
 }
@@ -36,19 +44,19 @@ export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const waters = safeWaters(frame, axis.columns, reader.az).map((water): Levels => {
+  const waters = safeTsColumns(frame, axis.columns, reader.az).map((water): Levels => {
     const surface = (name: string, ts: Ts) =>
       ts === TS_ZERO ? null : yOf(ease(`${name} ${water.column.regions[0]}`, ageOf(ts, context), 70));
     const safeY = surface('safe', water.replica?.ts ?? TS_ZERO);
     return { ...water, resolvedY: surface('resolved', water.resolvedTs), safeY };
   });
-  level(context, box.x, box.x + box.w, box.y, { colour: colours.line });
+  horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters) paintColumn(context, box, water);
   paintUnvouched(context, waters, yOf);
   if (reader.gcSafePoint !== TS_ZERO) paintCollected(context, box, yOf(ageOf(reader.gcSafePoint, context)));
   const stuck = waters
     .flatMap((water) => {
-      const hold = water.replica && !water.column.isBin ? holdOfSafeTs(frame, water.replica) : null;
+      const hold = water.replica && !water.column.isBin ? causeLineOfSafeTs(frame, water.replica) : null;
       return hold === null || water.safeY === null ? [] : [{ ...water, hold, y: water.safeY }];
     })
     .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
@@ -57,8 +65,9 @@ export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease
     ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
   const tags: Rect[] = [];
-  for (const start of causes.slice(0, LINES_MAX)) paintLine(context, box, [start], start.hold, tags);
-  const askedUs = askedAgeUs(reader);
+  for (const start of causes.slice(0, CAUSE_LINES_MAX))
+    paintCauseLine(context, box, [start], start.hold, tags);
+  const askedUs = requestedStalenessUs(reader);
   if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
   paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));
 }
@@ -71,7 +80,7 @@ function paintColumn(
   const { ctx, colours } = context;
   const gutter = column.isBin ? 0 : gutterOf(column.w);
   const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
-  paintWater(context, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
+  paintResolvedTsColumn(context, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
   if (safeY === null) {
     const words = say.reads.tide;
     writeIn(context, column, replica === undefined ? words.noReplica : words.none, box.y + box.h / 2, {
@@ -80,9 +89,12 @@ function paintColumn(
     return;
   }
   ctx.fillStyle = colours.water;
-  faded(context, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
+  withOpacity(context, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
   const isStuck = (replica?.cause ?? null) !== null;
-  level(context, left, right, safeY, { colour: isStuck ? colours.accent : colours.deep, width: 2.2 });
+  horizontalLine(context, left, right, safeY, {
+    colour: isStuck ? colours.accent : colours.deep,
+    width: 2.2,
+  });
 }
 
 /** Hatches the area below the GC safe point, at `y`, where old versions may be gone. */
@@ -91,11 +103,11 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   const floor = { ...box, y, h: box.y + box.h - y };
   if (floor.h < 1) return;
   ctx.fillStyle = colours.paper;
-  faded(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
+  withOpacity(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
   hatch(ctx, floor, 0, colours.hatch);
-  level(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
+  horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
   const lettering = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
-  if (floor.h >= 20) write(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
+  if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
 }
 
 /** Paints a dot for each acknowledged write that a stuck safe ts does not cover. */
@@ -110,7 +122,7 @@ function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
     const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    dot(context, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
+    drawDot(context, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
   }
 }
 
@@ -126,15 +138,15 @@ function paintStaleReads(
   const { colours, axis, unit } = context;
   const colour = colours[reader.colour];
   const words = say.reads.tide;
-  level(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
-  const reads = reader.recent.filter((read) => read.isOfPast && isLatest(read, context.now));
+  horizontalLine(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
+  const reads = reader.recent.filter((read) => read.isOfPast && hasJustEnded(read, context.now));
   for (const read of reads) {
     const at = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
-    if (read.trouble !== null) dot(context, at, 4, colours.bad, colours.panel);
-    else if (read.way === 'stale') dot(context, at, 4, colour, colours.panel);
-    else dot(context, at, 4, colours.panel, colours.accent);
+    if (read.trouble !== null) drawDot(context, at, 4, colours.bad, colours.panel);
+    else if (read.way === 'stale') drawDot(context, at, 4, colour, colours.panel);
+    else drawDot(context, at, 4, colours.panel, colours.accent);
   }
-  const replica = oldestInZone(context.frame, reader);
+  const replica = oldestSafeTsInZone(context.frame, reader);
   const water = waters.find(({ column }) => column.regions.includes(replica?.region ?? 0));
   if (replica === undefined || water === undefined || water.safeY === null || reader.state === 'early')
     return;
@@ -161,18 +173,18 @@ function paintTimeLeft(
   const { ink: colour } = context.colours;
   const h = bottom - top;
   if (h >= 20) {
-    upright(context, x, top + 4, bottom - 4, { colour, width: 1.3 });
-    arrowhead(context, x, top + 2, 3, colour, -1);
-    arrowhead(context, x, bottom - 2, 3, colour);
+    verticalLine(context, x, top + 4, bottom - 4, { colour, width: 1.3 });
+    paintArrowhead(context, x, top + 2, 3, colour, -1);
+    paintArrowhead(context, x, bottom - 2, 3, colour);
   }
   const y = h >= 20 ? top + h / 2 : top - 12;
   const large = { colour, size: 17, weight: 700 };
-  const figure = tenths(leftUs);
+  const figure = secondsWithTenths(leftUs);
   const figureW = widthOf(context, figure, large);
   const { left } = say.reads.tide;
-  write(context, figure, x + 9, y, large);
+  drawText(context, figure, x + 9, y, large);
   if (figureW + 6 + widthOf(context, left, { colour }) < room)
-    write(context, left, x + 15 + figureW, y + 1, { colour });
+    drawText(context, left, x + 15 + figureW, y + 1, { colour });
 }
 
 function writeIn(
@@ -180,10 +192,10 @@ function writeIn(
   { x, w }: Pick<Rect, 'x' | 'w'>,
   words: string,
   y: number,
-  lettering: Lettering,
+  lettering: TextStyle,
 ): void {
   if (widthOf(context, words, lettering) < w - 8)
-    write(context, words, x + w / 2, y, { ...lettering, align: 'center' });
+    drawText(context, words, x + w / 2, y, { ...lettering, align: 'center' });
 }
 
 /** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin, in order and without overlap. */
@@ -224,14 +236,14 @@ function paintNames(
     const y = clamp(at ?? 0, above + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     above = y;
-    write(context, name, left, y, lettering);
-    if (hasMeanings) write(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+    drawText(context, name, left, y, lettering);
+    if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (at === null || isCompact) continue;
     const leader = [
       { x: left + widthOf(context, name, lettering) + 10, y },
       { x: box.x - 22, y },
       { x: box.x - 4, y: at },
     ];
-    faded(context, 0.55, () => stroke(context, leader, { colour }));
+    withOpacity(context, 0.55, () => stroke(context, leader, { colour }));
   }
 }

@@ -1,15 +1,15 @@
 import type { StoreId } from '../../model/ids.ts';
-import { WAITS_US } from '../../model/journal.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { cutOf } from '../base/cut-zones.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
-import { dot, shortened, stroke, trace, widthOf, write } from '../base/pen.ts';
+import { drawDot, shortened, stroke, tracePath, widthOf, drawText } from '../base/pen.ts';
 import type { Stroke } from '../base/pen.ts';
-import { cellsOf } from '../stage/key-axis.ts';
-import type { Line } from '../stage/layout.ts';
+import { cellExtentOf } from '../stage/key-axis.ts';
+import type { StoreLine } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -17,7 +17,7 @@ import { ageOf } from '../tide/paint-tide.ts';
 import { layoutReaders } from './layout-readers.ts';
 import type { PlacedReader } from './layout-readers.ts';
 import { readersAt } from './readers.ts';
-import { readToDraw, troubleWords } from './way.ts';
+import { readToDraw, describeReadTrouble } from './way.ts';
 
 const DASHES = [4, 3];
 /** A response of at least this many bytes is drawn as a wide arrow. */
@@ -27,12 +27,12 @@ const LARGE_BYTES = 4_000;
  * Paints the path of one read per reader: the request as a thin arrow, a read index dashed, and the response as a wide arrow, magenta if it
  * crosses zones and is billed.
  */
-export function paintWays(context: PaintContext): void {
+export function paintReadPaths(context: PaintContext): void {
   const { frame, state, axis, now } = context;
   for (const placed of layoutReaders(readersAt(frame, state.journal, now), context)) {
     const { pill, reader } = placed;
     const nearby = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
-    const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAITS_US);
+    const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
     if (read !== undefined) new WayPainter(context, placed, read).paint();
   }
 }
@@ -53,7 +53,7 @@ class WayPainter {
   ) {
     const { pill, reader } = placed;
     const column = context.axis.columnOf(read.region);
-    const cells = column === undefined || read.store === 0 ? pill : cellsOf(column);
+    const cells = column === undefined || read.store === 0 ? pill : cellExtentOf(column);
     this.colour = context.colours[reader.colour];
     this.pitch = clamp(Math.min(pill.w, cells.w) / 11, 5, 22);
     const inset = 2.2 * this.pitch;
@@ -72,7 +72,7 @@ class WayPainter {
     if (read.until === null || read.trouble !== null) {
       if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
       this.label(
-        troubleWords(read, this.placed.reader.id, context.frame),
+        describeReadTrouble(read, this.placed.reader.id, context.frame),
         wasRefused ? 2 : 1,
         context.colours.bad,
       );
@@ -92,7 +92,7 @@ class WayPainter {
     else this.label(words.get, 1, this.colour);
   }
 
-  private lineOf(store: StoreId): Line | undefined {
+  private lineOf(store: StoreId): StoreLine | undefined {
     return this.context.layout.bands
       .flatMap(({ lines }) => lines)
       .find(({ stores }) => stores.some(({ id }) => id === store));
@@ -130,7 +130,8 @@ class WayPainter {
     const style = { colour: this.colour, dashes: DASHES };
     const from = { x: this.pillX - this.pitch, y: placed.pill.y };
     const ends = this.between(read.store, 1) ?? [from, { ...from, y: placed.zone.y }];
-    const isCut = cutOf(context.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
+    const isCut =
+      zoneCutFault(context.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
     if (!isCut) return arrow(context, ends[0], ends[1], style);
     const edge = { x: ends[0].x, y: ends[1].y < ends[0].y ? placed.zone.y : placed.zone.y + placed.zone.h };
     stroke(context, [ends[0], edge], { ...style, width: 1.4 });
@@ -170,11 +171,11 @@ class WayPainter {
     });
     const neck = length - 0.5 * width - 5;
     stroke(context, [from, along(neck + 1)], { colour, width });
-    trace(context, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
+    tracePath(context, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
     ctx.fillStyle = colour;
     ctx.fill();
     const drift = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
-    if (width >= 6) for (let px = drift; px < neck; px += 12) dot(context, along(px), 1.4, colours.panel);
+    if (width >= 6) for (let px = drift; px < neck; px += 12) drawDot(context, along(px), 1.4, colours.panel);
     const lettering = { colour: colours.accent, weight: 600, size: 12.5 };
     const x = this.pillX + 0.5 * width + 5;
     const size = bytes(read.bytes);
@@ -183,7 +184,7 @@ class WayPainter {
       read.bytes >= LARGE_BYTES &&
       x + widthOf(context, size, lettering) < placed.slot.x + placed.slot.w + 14
     )
-      write(context, size, x, placed.wordsY - 4, lettering);
+      drawText(context, size, x, placed.wordsY - 4, lettering);
   }
 
   /** Writes a label left of a track, shortened or omitted to fit the reader's share of the axis. */
@@ -199,7 +200,7 @@ class WayPainter {
     const room = x - placed.slot.x;
     const isWhole = widthOf(context, words, lettering) <= room;
     if (isWhole || room > 100)
-      write(context, isWhole ? words : shortened(context, words, room, lettering), x, at.y, lettering);
+      drawText(context, isWhole ? words : shortened(context, words, room, lettering), x, at.y, lettering);
   }
 }
 
@@ -215,7 +216,7 @@ function arrow(context: PaintContext, from: Point, to: Point, style: Stroke): vo
 
 function cross(context: PaintContext, at: Point): void {
   const { bad: colour, panel } = context.colours;
-  dot(context, at, 8, panel, colour);
+  drawDot(context, at, 8, panel, colour);
   for (const side of [-3.5, 3.5])
     stroke(
       context,

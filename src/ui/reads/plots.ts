@@ -1,4 +1,4 @@
-import { WAITS_US } from '../../model/journal.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { silentAfterUs } from '../../model/read-rows.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
@@ -9,31 +9,38 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { yOf } from '../chart/plot.ts';
-import { describeAs } from '../chart/readout.ts';
+import { tooltipFormatter } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { figureNotes, markLayers } from '../chart/stage-notes.ts';
+import { playheadValueShapes, markLayers } from '../chart/stage-notes.ts';
 import { innerTicks, roundUp } from '../chart/ticks.ts';
 import { xOf } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
-import { brief, seconds, tenths, tickMs } from '../strings/format.ts';
+import { briefDuration, seconds, secondsWithTenths, tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { ageOf } from '../tide/paint-tide.ts';
-import { askedAgeUs, isUnanswered, nameOf, readersAt, shownReader, tookUs } from './readers.ts';
+import {
+  requestedStalenessUs,
+  isUnanswered,
+  nameOf,
+  readersAt,
+  shownReader,
+  readLatencyUs,
+} from './readers.ts';
 import type { Reader } from './readers.ts';
-import { oldestInZone } from './safe-water.ts';
-import { runsOf } from '../chart/samples.ts';
+import { oldestSafeTsInZone } from './safe-water.ts';
+import { lineSegmentsOf } from '../chart/samples.ts';
 import { quantile } from 'd3-array';
 
 const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
 /** Returns the range of the age axis for reads: enough for the moment that the shown reader asks for, and for the oldest visible safe ts. */
-export function depthOfReads({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
+export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
-  const askedUs = reader === undefined ? 0 : (askedAgeUs(reader) ?? 0);
+  const askedUs = reader === undefined ? 0 : (requestedStalenessUs(reader) ?? 0);
   return roundUp(1.15 * Math.max(2.2 * (frame.reads?.roundUs ?? 0), askedUs, ...ages), STEPS);
 }
 
@@ -65,17 +72,17 @@ function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
 function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
   const { layout, colours, state, unit } = context;
   const box = layout.latency;
-  const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAITS_US);
+  const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
   // Scale by the 90th percentile: a first read also looks up its route, and should not set the scale.
   const usual = reads.map(
     (own) =>
       quantile(
-        own.map(tookUs).filter((us) => us <= silentUs),
+        own.map(readLatencyUs).filter((us) => us <= silentUs),
         0.9,
       ) ?? 0,
   );
-  const present = readers.map(({ typical }) => (typical === null ? 0 : tookUs(typical)));
+  const present = readers.map(({ typical }) => (typical === null ? 0 : readLatencyUs(typical)));
   const hasBands = readers.some(
     (reader) => isUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
   );
@@ -91,10 +98,11 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
     grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : tickMs(us / 1_000)) },
   };
   const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
-    const taken = all.map((read) => ({ at: read.until ?? read.at, value: tookUs(read) }));
+    const taken = all.map((read) => ({ at: read.until ?? read.at, value: readLatencyUs(read) }));
     // A slow read's dot is clamped to the plot, but its tooltip gives the full latency.
     const samples = taken.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
-    const describe = (dot: Sample) => describeAs(say.reads.chart.latency)(taken[samples.indexOf(dot)] ?? dot);
+    const describe = (dot: Sample) =>
+      tooltipFormatter(say.reads.chart.latency)(taken[samples.indexOf(dot)] ?? dot);
     return { is: 'dots', samples, describe, radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 };
   };
   return {
@@ -150,7 +158,7 @@ function silenceLayers(
     const lettering = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
     const what = to === now && reader.state === 'failing' ? failing : silent;
     const name = nameOf(reader, true);
-    const words = [`${name}: ${what}, ${tenths(to - since)}`, `${name}: ${what}`, what].find(
+    const words = [`${name}: ${what}, ${secondsWithTenths(to - since)}`, `${name}: ${what}`, what].find(
       (each) => widthOf(context, each, lettering) < xOf(axis, to) - xOf(axis, from) - 4,
     );
     const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
@@ -194,18 +202,18 @@ function figures(
       : [
           {
             y: box.y,
-            figure: tenths(waitUs),
+            figure: secondsWithTenths(waitUs),
             means: words.state[isFailing ? 'failing' : 'silent'],
             colour: colours.bad,
           },
         ]),
     ...readers.flatMap((reader) => {
       if (reader.typical === null) return [];
-      const us = tookUs(reader.typical);
+      const us = readLatencyUs(reader.typical);
       return [
         {
           y: yOf(values, us),
-          figure: brief(us),
+          figure: briefDuration(us),
           means: nameOf(reader, true),
           colour: colours[reader.colour],
         },
@@ -224,7 +232,7 @@ function figures(
   let above = box.y + 0.4 * room - room;
   return shown.flatMap(({ y, figure, means, colour }, i) => {
     above = clamp(y - 4, above + room, box.y + box.h - (shown.length - i - 0.35) * room);
-    return figureNotes(context, axis, above, figure, means, colour);
+    return playheadValueShapes(context, axis, above, figure, means, colour);
   });
 }
 
@@ -234,13 +242,13 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
   const words = say.reads;
   const label = (us: number) => (us === 0 ? '' : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
-  const replica = oldestInZone(frame, reader);
+  const replica = oldestSafeTsInZone(frame, reader);
   const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : ageOf(replica.ts, context);
   const past = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
     at <= now ? [{ at, value: us }] : [],
   );
   const samples = [...past, { at: now, value: ageUs }];
-  const askedUs = reader.bounded ? null : askedAgeUs(reader);
+  const askedUs = reader.bounded ? null : requestedStalenessUs(reader);
   const titleY = box.y + box.h - Math.max(10, 14 * unit);
   const askedY = askedUs === null ? Infinity : yOf(values, askedUs);
   const title = text(
@@ -260,13 +268,19 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
     hasPanel: true,
     layers: [
       ...markLayers(context, axis),
-      ...runsOf(samples, Infinity).map((run): PlotLayer => ({
+      ...lineSegmentsOf(samples, Infinity).map((run): PlotLayer => ({
         is: 'area',
         samples: run,
         base: Infinity,
         colour: colours.waterBottom,
       })),
-      { is: 'curve', samples, colour: colours.deep, width: 1.8, describe: describeAs(words.chart.behind) },
+      {
+        is: 'curve',
+        samples,
+        colour: colours.deep,
+        width: 1.8,
+        describe: tooltipFormatter(words.chart.behind),
+      },
       ...(askedUs === null
         ? []
         : [
@@ -288,8 +302,15 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
     notes: [
       title,
       ...(Number.isNaN(ageUs)
-        ? figureNotes(context, axis, figureY, '–', lacks, colours.ink2)
-        : figureNotes(context, axis, figureY, tenths(ageUs), words.chart.behind, colours.deep)),
+        ? playheadValueShapes(context, axis, figureY, '–', lacks, colours.ink2)
+        : playheadValueShapes(
+            context,
+            axis,
+            figureY,
+            secondsWithTenths(ageUs),
+            words.chart.behind,
+            colours.deep,
+          )),
     ],
   };
 }

@@ -6,14 +6,14 @@ import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { place, Spot } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { usePage } from '../state/context.ts';
-import { brief, bytesPerS, usd } from '../strings/format.ts';
+import { briefDuration, bytesPerS, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { layoutReaders } from './layout-readers.ts';
 import type { PlacedReader } from './layout-readers.ts';
-import { isUnanswered, nameOf, readersAt, tookUs } from './readers.ts';
+import { isUnanswered, nameOf, readersAt, readLatencyUs } from './readers.ts';
 import type { Reader } from './readers.ts';
 import './reads.css';
 import { min } from 'd3-array';
@@ -27,7 +27,7 @@ export function ReaderRows(props: RowProps) {
   return (
     <>
       {[...lanes].map(([zone, box]) => (
-        <div key={zone} className="stage-label" style={place(box)}>
+        <div key={zone} className="stage-label" style={rectStyle(box)}>
           <b>{say.reads.readers}</b>
         </div>
       ))}
@@ -63,7 +63,7 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
   const shownName = nameOf(reader, room < widthOf(name) + stateW);
   const left = room - widthOf(shownName);
   return (
-    <Spot
+    <StageButton
       target={ref}
       name={say.reads.spoken(reader.id, zoneInSentence(frame, reader.az), name, state)}
       description={reader.process}
@@ -81,7 +81,7 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
         )}
         {left > 0 && <ChevronDown size={13} aria-hidden="true" />}
       </span>
-    </Spot>
+    </StageButton>
   );
 }
 
@@ -91,15 +91,15 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
   const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
   // A reader that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
   const usual = ({ typical, ended }: Reader) =>
-    typical === null ? (min(ended, tookUs) ?? 0) : tookUs(typical);
+    typical === null ? (min(ended, readLatencyUs) ?? 0) : readLatencyUs(typical);
   const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
   return (
     <>
-      <div className="stage-label reads-label" style={place(time)}>
+      <div className="stage-label reads-label" style={rectStyle(time)}>
         <b>{words.time}</b>
         <small>{words.timeMeans}</small>
       </div>
-      <div className="stage-label" style={place(bill)}>
+      <div className="stage-label" style={rectStyle(bill)}>
         <b>{words.bill}</b>
       </div>
       {placed.flatMap(({ reader, slot, pill }) => {
@@ -108,7 +108,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
           <div
             key={`time ${reader.id}`}
             className="reads-time"
-            style={{ ...place({ ...time, ...across }), ...tint(reader) }}
+            style={{ ...rectStyle({ ...time, ...across }), ...tint(reader) }}
           >
             {reader.typical === null ? (
               <small data-bad={isUnanswered(reader) || undefined}>{stateWords(reader)}</small>
@@ -116,7 +116,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
               <Steps read={reader.typical} pxPerUs={pill.w / slowestUs} unit={unit} />
             )}
           </div>,
-          <div key={`bill ${reader.id}`} className="reads-bill" style={place({ ...bill, ...across })}>
+          <div key={`bill ${reader.id}`} className="reads-bill" style={rectStyle({ ...bill, ...across })}>
             <Bill reader={reader} isRoomy={across.w > Math.max(180, 200 * unit)} />
           </div>,
         ];
@@ -131,10 +131,10 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
   const stampUs = (read.stampedAt ?? read.at) - read.at;
   const steps = [
     { is: 'stamp', name: costs.timestamp, us: stampUs },
-    { is: 'get', name: read.way === 'follower' ? way.readIndex : way.get, us: tookUs(read) - stampUs },
+    { is: 'get', name: read.way === 'follower' ? way.readIndex : way.get, us: readLatencyUs(read) - stampUs },
   ].filter(({ us }) => us > 0);
   const wordsOf = ({ name, us }: (typeof steps)[number]) =>
-    [`${name}, ${brief(us)}`, brief(us)].find(
+    [`${name}, ${briefDuration(us)}`, briefDuration(us)].find(
       (each) => textWidth(each, labelFont(12.5, unit)) + 8 < us * pxPerUs,
     );
   return (
@@ -144,7 +144,9 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
           {wordsOf(step)}
         </span>
       ))}
-      {steps.every((step) => wordsOf(step) === undefined) && <small>{brief(tookUs(read))}</small>}
+      {steps.every((step) => wordsOf(step) === undefined) && (
+        <small>{briefDuration(readLatencyUs(read))}</small>
+      )}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { WAITS_US } from '../../model/journal.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import { silentAfterUs } from '../../model/read-rows.ts';
 import type { ReaderHistory, ReaderRow, ReadRow } from '../../model/read-rows.ts';
@@ -26,7 +26,7 @@ export interface Reader extends ReaderRow {
 }
 
 export function readersAt(frame: Frame, journal: JournalWindow | null, now: SimTime): Reader[] {
-  const silentUs = silentAfterUs(journal?.waitsUs ?? WAITS_US);
+  const silentUs = silentAfterUs(journal?.waitsUs ?? WAIT_THRESHOLD_US);
   return (frame.reads?.readers ?? []).map((row, i) => {
     const recent = row.ended.filter(({ until }) => now - (until ?? now) < RECENT_US);
     const health = frame.processes.find(({ id }) => id === row.process)?.health ?? 'up';
@@ -34,7 +34,7 @@ export function readersAt(frame: Frame, journal: JournalWindow | null, now: SimT
     const answered = recent
       .filter(({ trouble }) => trouble === null)
       .slice(-TYPICAL_OF)
-      .sort((a, b) => tookUs(a) - tookUs(b));
+      .sort((a, b) => readLatencyUs(a) - readLatencyUs(b));
     return {
       ...row,
       colour: COLOURS[i % COLOURS.length] ?? 'ink',
@@ -54,17 +54,17 @@ function stateOf(
   const newest = recent.at(-1);
   if (startsAt !== null && open === null) return 'early';
   // A reader that waited in vain and tries again is `silent`; a reader that is refused at once is `failing`.
-  if (newest?.trouble && !(isSilent && tookUs(newest) > RECENT_US)) return 'failing';
+  if (newest?.trouble && !(isSilent && readLatencyUs(newest) > RECENT_US)) return 'failing';
   if (isSilent) return 'silent';
   return newest === undefined ? 'idle' : 'answered';
 }
 
-export function tookUs({ at, until }: ReadRow): number {
+export function readLatencyUs({ at, until }: ReadRow): number {
   return (until ?? at) - at;
 }
 
 /** True if the read has only just ended, so that the stage still looks as it did during the read. */
-export function isLatest({ until }: ReadRow, now: SimTime): boolean {
+export function hasJustEnded({ until }: ReadRow, now: SimTime): boolean {
   return now - (until ?? now) < RECENT_US / 4;
 }
 
@@ -85,7 +85,7 @@ export function shownReader(readers: readonly Reader[], chosen: string | null): 
  * Returns how far in the past a reader reads; null if it reads the present. For bounded staleness, this is the age of a typical recent
  * read.
  */
-export function askedAgeUs({ stalenessUs, bounded, typical }: Reader): number | null {
+export function requestedStalenessUs({ stalenessUs, bounded, typical }: Reader): number | null {
   if (stalenessUs === 0) return null;
   return bounded ? (typical?.ageUs ?? null) : stalenessUs;
 }

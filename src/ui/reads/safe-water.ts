@@ -1,18 +1,18 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
-import { readsIn } from '../../model/read-rows.ts';
+import { readerOverlapsRange } from '../../model/read-rows.ts';
 import type { ReaderRow, SafeTsRow } from '../../model/read-rows.ts';
 import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import type { Lock } from '../causes/cells.ts';
-import { holdOf } from '../causes/line.ts';
-import type { Hold } from '../causes/line.ts';
+import { causeLineOf } from '../causes/line.ts';
+import type { CauseLine } from '../causes/line.ts';
 import type { Column } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 
 /** The resolved ts and safe ts of one column. A column that bins several Regions has their lowest values, so that one stuck Region shows. */
-export interface SafeWater {
+export interface SafeTsColumn {
   readonly column: Column;
   /** The newest safe ts of any replica, which is the leader's resolved ts. */
   readonly resolvedTs: Ts;
@@ -20,7 +20,7 @@ export interface SafeWater {
   readonly replica: SafeTsRow | undefined;
 }
 
-export function safeWaters(frame: Frame, columns: readonly Column[], zone: ZoneId): SafeWater[] {
+export function safeTsColumns(frame: Frame, columns: readonly Column[], zone: ZoneId): SafeTsColumn[] {
   const stores = storesById(frame.stores);
   const newest = new Map<number, Ts>();
   const inZone = new Map<number, SafeTsRow>();
@@ -40,22 +40,22 @@ export function safeWaters(frame: Frame, columns: readonly Column[], zone: ZoneI
 }
 
 /** The replica in a reader's zone that is furthest behind, among the Regions that it reads. */
-export function oldestInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undefined {
+export function oldestSafeTsInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undefined {
   const [stores, regions] = [storesById(frame.stores), regionsById(frame.regions)];
   const isOwn = ({ store, region }: SafeTsRow) => {
     const range = regions.get(region);
-    return stores.get(store)?.az === reader.az && range !== undefined && readsIn(reader, range);
+    return stores.get(store)?.az === reader.az && range !== undefined && readerOverlapsRange(reader, range);
   };
   return frame.reads?.replicas.filter(isOwn).sort((a, b) => a.ts - b.ts)[0];
 }
 
 /** Returns the line from a stuck safe ts to its cause; null if the safe ts is not stuck. */
-export function holdOfSafeTs(frame: Frame, { cause }: SafeTsRow): Hold | null {
-  return cause && holdOf(frame, cause);
+export function causeLineOfSafeTs(frame: Frame, { cause }: SafeTsRow): CauseLine | null {
+  return cause && causeLineOf(frame, cause);
 }
 
 /** Returns the locks that hold a safe ts back; undefined while the resolved-ts view (tide) shows a changefeed, which marks its own locks. */
 export function locksToMark(frame: Frame, { showsReads }: StageLayout): Lock[] | undefined {
   if (!showsReads) return undefined;
-  return (frame.reads?.replicas ?? []).flatMap((row) => holdOfSafeTs(frame, row)?.lock ?? []);
+  return (frame.reads?.replicas ?? []).flatMap((row) => causeLineOfSafeTs(frame, row)?.lock ?? []);
 }

@@ -3,7 +3,7 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import type { SimTime } from '../../model/time.ts';
 import { storesById } from '../base/lookup.ts';
 import { say, tell } from '../strings/index.ts';
-import { isLatest } from './readers.ts';
+import { hasJustEnded } from './readers.ts';
 import type { Reader } from './readers.ts';
 
 /**
@@ -21,14 +21,14 @@ export function readToDraw(
   if (open !== null && (now - open.at > waitsUs || state === 'silent')) return open;
 
   const wrong = recent.filter(
-    (read) => isLatest(read, now) && (read.trouble !== null || read.refusedBy !== 0),
+    (read) => hasJustEnded(read, now) && (read.trouble !== null || read.refusedBy !== 0),
   );
   const candidates = wrong.length > 0 ? wrong : recent;
   return candidates.findLast(({ region }) => nearby.includes(region)) ?? candidates.at(-1);
 }
 
 /** Returns text that says what an unanswered read is waiting for, or why it failed. */
-export function troubleWords(
+export function describeReadTrouble(
   { stampedAt, store, region, trouble, refusedBy }: ReadRow,
   reader: string,
   frame: Frame,

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { must } from '../../base/assert.ts';
-import type { Prospect } from '../../model/drill.ts';
+import type { DisasterForecast } from '../../model/drill.ts';
 import { formatMoment } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
@@ -15,7 +15,7 @@ import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import { useSize } from '../widgets/layer.tsx';
-import { strokeOf } from './way-line.ts';
+import { recoveryMethodStroke } from './way-line.ts';
 
 const PLOT_H = 120;
 const AXIS_H = 20;
@@ -30,7 +30,7 @@ export function LossChart({
   place,
   onPlace,
 }: {
-  prospects: readonly Prospect[];
+  prospects: readonly DisasterForecast[];
   place: number;
   onPlace: (place: number) => void;
 }) {
@@ -72,15 +72,19 @@ export function LossChart({
   );
 }
 
-function layersOf(prospects: readonly Prospect[], chosen: Prospect, colours: Palette): PlotLayer[] {
+function layersOf(
+  prospects: readonly DisasterForecast[],
+  chosen: DisasterForecast,
+  colours: Palette,
+): PlotLayer[] {
   const curves = DRAWN.map((way): PlotLayer => {
     const samples = prospects.map(({ at, losses }) => ({ at, value: losses[way]?.rpoMs ?? Number.NaN }));
-    return { is: 'curve', samples, ...strokeOf(way, colours) };
+    return { is: 'curve', samples, ...recoveryMethodStroke(way, colours) };
   });
   const dots = DRAWN.map((way): PlotLayer => {
     const loss = chosen.losses[way];
     const samples = loss === null ? [] : [{ at: chosen.at, value: loss.rpoMs }];
-    return { is: 'dots', samples, radius: 4, colour: strokeOf(way, colours).colour };
+    return { is: 'dots', samples, radius: 4, colour: recoveryMethodStroke(way, colours).colour };
   });
   return [...curves, { is: 'mark', at: chosen.at, colour: colours.bad, width: 2 }, ...dots];
 }

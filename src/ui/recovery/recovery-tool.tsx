@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import type { DrillWay, Prospect } from '../../model/drill.ts';
+import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
 import { formatMoment } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { LossChart } from './loss-chart.tsx';
-import { useProspects, useRehearsals } from './use-drill.ts';
+import { useDisasterForecasts, useSimulatedRecoveries } from './use-drill.ts';
 import { Watermarks } from './watermarks.tsx';
-import { WayDetails } from './way-details.tsx';
-import { WaysTable } from './ways-table.tsx';
+import { RecoveryMethodDetails } from './way-details.tsx';
+import { RecoveryMethodsTable } from './ways-table.tsx';
 
 /** The dock's tool that simulates a disaster at any moment of the run, and compares the results of the recovery methods. */
 export function RecoveryTool() {
@@ -45,14 +45,14 @@ export function RecoveryTool() {
 }
 
 function Survey() {
-  const prospects = useProspects();
+  const prospects = useDisasterForecasts();
   if (prospects === null)
     return <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.working}</p>;
   return <Ways prospects={prospects} />;
 }
 
 /** Compares the recovery methods at a chosen disaster time. It starts with the run's own disaster and recovery method, if the run has any. */
-function Ways({ prospects }: { prospects: readonly Prospect[] }) {
+function Ways({ prospects }: { prospects: readonly DisasterForecast[] }) {
   const commands = useUi((state) => state.commands);
   const own = commands.find((command) => command.do === 'disaster' || command.do === 'switchover');
   const [place, setPlace] = useState(() =>
@@ -63,23 +63,23 @@ function Ways({ prospects }: { prospects: readonly Prospect[] }) {
           prospects.findLastIndex(({ at }) => at <= own.at),
         ),
   );
-  const [way, setWay] = useState<DrillWay>(
+  const [way, setWay] = useState<DrillMethod>(
     own?.do === 'switchover'
       ? own.do
       : (commands.find((command) => command.do === 'recover')?.way ?? 'nothing'),
   );
   const prospect = must(prospects[place], 'prospect');
-  const rehearsals = useRehearsals(prospect.at);
+  const rehearsals = useSimulatedRecoveries(prospect.at);
   return (
     <>
       <h3 className="chart-voice text-[19px] leading-6">{say.recovery.ifLost(formatMoment(prospect.at))}</h3>
       <p className="text-ink-3">{say.recovery.drag}</p>
       <LossChart prospects={prospects} place={place} onPlace={setPlace} />
       <div className="mt-3 grid gap-x-8 gap-y-4 @2xl:grid-cols-[6fr_5fr]">
-        <WaysTable prospect={prospect} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
+        <RecoveryMethodsTable prospect={prospect} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
         <Watermarks prospect={prospect} />
       </div>
-      <WayDetails
+      <RecoveryMethodDetails
         way={way}
         prospect={prospect}
         rehearsal={rehearsals.find((each) => each.way === way) ?? null}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { DRILL_WAYS } from '../../model/drill.ts';
-import type { Prospect, Rehearsal } from '../../model/drill.ts';
+import { DRILL_METHODS } from '../../model/drill.ts';
+import type { DisasterForecast, Rehearsal } from '../../model/drill.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage } from '../state/context.ts';
 
@@ -8,9 +8,9 @@ import { usePage } from '../state/context.ts';
 const REST_MS = 150;
 
 /** Returns what a disaster would cost at each moment of the open run; null until that is computed. */
-export function useProspects(): readonly Prospect[] | null {
+export function useDisasterForecasts(): readonly DisasterForecast[] | null {
   const { engine, controller } = usePage();
-  const [prospects, setProspects] = useState<readonly Prospect[] | null>(null);
+  const [prospects, setProspects] = useState<readonly DisasterForecast[] | null>(null);
   useEffect(() => {
     engine.prospects().then(setProspects, (error: unknown) => controller.toast('info', String(error)));
   }, [engine, controller]);
@@ -18,14 +18,14 @@ export function useProspects(): readonly Prospect[] | null {
 }
 
 /** Simulates each recovery method after a disaster at `at`, and returns the results that have arrived so far. */
-export function useRehearsals(at: SimTime): readonly Rehearsal[] {
+export function useSimulatedRecoveries(at: SimTime): readonly Rehearsal[] {
   const { engine, controller } = usePage();
   const [known, setKnown] = useState<{ at: SimTime; all: readonly Rehearsal[] }>({ at, all: [] });
   useEffect(() => {
     let wanted = true;
     const rehearse = async (): Promise<void> => {
       const all: Rehearsal[] = [];
-      for (const way of DRILL_WAYS) {
+      for (const way of DRILL_METHODS) {
         const rehearsal = await engine.rehearse(at, way);
         if (!wanted || rehearsal === null) return;
         all.push(rehearsal);

@@ -1,16 +1,19 @@
-import type { DrillWay, Prospect } from '../../model/drill.ts';
+import type { DrillMethod, DisasterForecast } from '../../model/drill.ts';
 import { WATERMARKS } from '../../model/drill.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
-import { strokeOf } from './way-line.ts';
+import { recoveryMethodStroke } from './way-line.ts';
 
 /** The recovery method that can restore data up to each watermark. The watermark's bar gets that method's colour. */
-const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillWay>> = { durable: 'redo', syncpoint: 'undo' };
+const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillMethod>> = {
+  durable: 'redo',
+  syncpoint: 'undo',
+};
 
 /** A bar for the watermark of each stage of replication, on a shared time axis that ends at the disaster. */
-export function Watermarks({ prospect: { at, marks } }: { prospect: Prospect }) {
+export function Watermarks({ prospect: { at, marks } }: { prospect: DisasterForecast }) {
   const colours = useColours();
   const nowMs = at / US_PER_MS;
   const rows = [
@@ -18,7 +21,7 @@ export function Watermarks({ prospect: { at, marks } }: { prospect: Prospect }) 
     ...WATERMARKS.filter((mark) => marks[mark] > 0).map((mark) => ({
       name: say.recovery.marks[mark],
       ms: Math.min(nowMs, physicalMs(marks[mark])),
-      colour: strokeOf(WAYS[mark] ?? 'nothing', colours).colour,
+      colour: recoveryMethodStroke(WAYS[mark] ?? 'nothing', colours).colour,
     })),
   ];
   const spanMs = 1.25 * Math.max(1_000, ...rows.map(({ ms }) => nowMs - ms));

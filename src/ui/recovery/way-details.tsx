@@ -1,4 +1,4 @@
-import type { DrillWay, MissingTxn, Prospect, Rehearsal } from '../../model/drill.ts';
+import type { DrillMethod, MissingTxn, DisasterForecast, Rehearsal } from '../../model/drill.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { age } from '../strings/format.ts';
@@ -11,13 +11,13 @@ const RUN_UP_US = 300 * US_PER_MS;
 const SHOWN_MAX = 40;
 
 /** The details of one recovery method: its command, its phases, and the transactions that it does not restore. */
-export function WayDetails({
+export function RecoveryMethodDetails({
   way,
   prospect,
   rehearsal,
 }: {
-  way: DrillWay;
-  prospect: Prospect;
+  way: DrillMethod;
+  prospect: DisasterForecast;
   rehearsal: Rehearsal | null;
 }) {
   const { controller } = usePage();

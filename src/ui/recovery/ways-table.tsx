@@ -1,22 +1,22 @@
-import { DRILL_WAYS } from '../../model/drill.ts';
-import type { DataLoss, DrillWay, Prospect, Rehearsal } from '../../model/drill.ts';
-import { LineKey } from '../chart/line-key.tsx';
+import { DRILL_METHODS } from '../../model/drill.ts';
+import type { DataLoss, DrillMethod, DisasterForecast, Rehearsal } from '../../model/drill.ts';
+import { LegendLine } from '../chart/line-key.tsx';
 import { useColours } from '../chart/use-colours.ts';
 import { age, count } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { strokeOf } from './way-line.ts';
+import { recoveryMethodStroke } from './way-line.ts';
 
 /** A table that compares the recovery methods. Data loss is known at once; a method's downtime appears once the method has been simulated. */
-export function WaysTable({
+export function RecoveryMethodsTable({
   prospect,
   rehearsals,
   chosen,
   onChoose,
 }: {
-  prospect: Prospect;
+  prospect: DisasterForecast;
   rehearsals: readonly Rehearsal[];
-  chosen: DrillWay;
-  onChoose: (way: DrillWay) => void;
+  chosen: DrillMethod;
+  onChoose: (way: DrillMethod) => void;
 }) {
   const colours = useColours();
   const words = say.recovery;
@@ -33,7 +33,7 @@ export function WaysTable({
           </tr>
         </thead>
         <tbody>
-          {DRILL_WAYS.map((way) => (
+          {DRILL_METHODS.map((way) => (
             <tr
               key={way}
               data-way={way}
@@ -49,7 +49,7 @@ export function WaysTable({
                     className="accent-ink"
                   />
                   {words.ways[way]}
-                  <LineKey stroke={strokeOf(way, colours)} length={15} />
+                  <LegendLine stroke={recoveryMethodStroke(way, colours)} length={15} />
                 </label>
               </th>
               <Figures

@@ -10,7 +10,7 @@ const MODES: readonly ReplicationMode[] = ['leader', 'broadcast', 'ranges', 'for
  * A menu of the modes that replicate Raft entries to other zones, with the traffic that the mode saves in this cluster, computed without a
  * run.
  */
-export function ReplicationDial({
+export function ReplicationModeSelect({
   cluster,
   mode,
   onChange,

@@ -2,23 +2,23 @@ import { ChevronDown } from 'lucide-react';
 import { Switch as Toggle } from 'radix-ui';
 import { useState } from 'react';
 import { formatChanges, NO_CHANGES } from '../../scenario/document/variant.ts';
-import { holds, RULES, withRule } from '../../scenario/rules/index.ts';
+import { ruleHolds, RULES, withRule } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { splitTerms } from '../glossary/split.ts';
-import { Said } from '../glossary/term.tsx';
+import { TermPieces } from '../glossary/term.tsx';
 import { usePage, useUi } from '../state/context.ts';
-import { openHunt, showBroken } from '../state/navigate.ts';
+import { openHunt, showBrokenRule } from '../state/navigate.ts';
 import { rerun } from '../state/rerun.ts';
 import { ruleById } from '../state/rules.ts';
 import { withTool } from '../state/tools.ts';
-import { say, tellRule } from '../strings/index.ts';
+import { say, translateRule } from '../strings/index.ts';
 import type { TermId } from '../strings/terms.ts';
 import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { areaOf, AREAS } from './areas.ts';
 import type { Area } from './areas.ts';
-import { ReplicationDial } from './replication-dial.tsx';
-import { rulesAbout } from './search.ts';
+import { ReplicationModeSelect } from './replication-dial.tsx';
+import { searchRules } from './search.ts';
 
 /**
  * The dock's tool that switches protocol rules on and off. A rule cannot change in the middle of a run, so a switch reruns the scenario up
@@ -33,7 +33,7 @@ export function RulesTool() {
   const { config, rules: switched } = scenario;
   const words = say.rules;
   const wanted = text.trim();
-  const rules = wanted === '' ? RULES.filter((rule) => areaOf(rule) === area) : rulesAbout(wanted);
+  const rules = wanted === '' ? RULES.filter((rule) => areaOf(rule) === area) : searchRules(wanted);
   const offIn = (id: Area) =>
     RULES.filter((rule) => areaOf(rule) === id && switched.off.includes(rule.id)).length;
   const chips = AREAS.map((id) => ({
@@ -67,7 +67,7 @@ export function RulesTool() {
       </div>
       <div className="min-h-0 flex-1 px-[14px] sm:overflow-y-auto">
         {isDial && (
-          <ReplicationDial
+          <ReplicationModeSelect
             cluster={scenario.cluster}
             mode={config.replication.mode}
             onChange={(mode) =>
@@ -83,8 +83,8 @@ export function RulesTool() {
             <RuleRow
               key={rule.id}
               rule={rule}
-              pieces={splitTerms(tellRule(rule), seen)}
-              on={holds(switched, rule.id)}
+              pieces={splitTerms(translateRule(rule), seen)}
+              on={ruleHolds(switched, rule.id)}
               onSwitch={(on) =>
                 void rerun(controller, (open) => ({ rules: withRule(open.rules, rule.id, on) }))
               }
@@ -125,12 +125,12 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
         <Toggle.Thumb className="block size-[11px] translate-x-[2px] rounded-full bg-ink-3 transition-transform data-[state=checked]:translate-x-[15px] data-[state=checked]:bg-panel" />
       </Toggle.Root>
       <span className={`min-w-0 flex-1 basis-[240px] ${on ? '' : 'text-warn'}`}>
-        <Said pieces={pieces} />
+        <TermPieces pieces={pieces} />
       </span>
       <span className="ml-auto flex items-center gap-1">
         <span className="num mr-2 text-2xs text-ink-3">{rule.id}</span>
         {ruleById(rule.id) !== null && (rule.story !== '' || !on) && (
-          <button type="button" className="btn min-h-[24px]" onClick={() => showBroken(store, rule.id)}>
+          <button type="button" className="btn min-h-[24px]" onClick={() => showBrokenRule(store, rule.id)}>
             {words.breakIt}
           </button>
         )}

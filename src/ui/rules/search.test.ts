@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
-import { speak } from '../strings/index.ts';
-import { rulesAbout } from './search.ts';
+import { loadLanguage } from '../strings/index.ts';
+import { searchRules } from './search.ts';
 
-const idsFor = (query: string) => rulesAbout(query).map(({ id }) => id);
+const idsFor = (query: string) => searchRules(query).map(({ id }) => id);
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test.each([
   [
@@ -20,7 +20,7 @@ test.each([
   ['elections', '选举', ['R-PREVOTE', 'R-VOTE-AFTER-PERSIST', 'R-VOTE-LOG-CHECK'], 'R-SORT'],
 ])('a search for %s or %s finds the rules about that', async (english, chinese, wanted, unrelated) => {
   const inEnglish = idsFor(english);
-  await speak('zh');
+  await loadLanguage('zh');
   for (const found of [inEnglish, idsFor(english), idsFor(chinese)]) {
     expect(found).toEqual(expect.arrayContaining(wanted));
     expect(found).not.toContain(unrelated);

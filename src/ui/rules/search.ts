@@ -1,7 +1,7 @@
-import { hasLike, searchable, wordsOf } from '../../scenario/library/words.ts';
+import { hasSimilarWord, searchable, wordsOf } from '../../scenario/library/words.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
-import { tellRule } from '../strings/index.ts';
+import { translateRule } from '../strings/index.ts';
 
 /**
  * Synonyms for the rule search: the common names of each topic, and a pattern for the English text of its rules. For example, a rule about
@@ -31,10 +31,10 @@ const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
  * Returns the rules that contain every word of the query, in any form. Rules that match only by word form or topic come after the literal
  * matches.
  */
-export function rulesAbout(query: string): readonly RuleSpec[] {
+export function searchRules(query: string): readonly RuleSpec[] {
   const typed = query.trim().toLowerCase();
   const words = wordsOf(query);
-  const textOf = (rule: RuleSpec) => `${rule.id} ${rule.words} ${tellRule(rule)}`;
+  const textOf = (rule: RuleSpec) => `${rule.id} ${rule.words} ${translateRule(rule)}`;
   const literal = RULES.filter((rule) => textOf(rule).toLowerCase().includes(typed));
   // A query that is a rule id is matched only literally, since an id's parts mean nothing on their own.
   if (words.length === 0 || typed.startsWith('r-')) return literal;
@@ -43,7 +43,7 @@ export function rulesAbout(query: string): readonly RuleSpec[] {
       said.test(`${rule.id} ${rule.words}`) ? names : [],
     );
     const text = searchable([textOf(rule), ...subjects].join(' '));
-    return words.every((word) => hasLike(text, word));
+    return words.every((word) => hasSimilarWord(text, word));
   });
   return [...new Set([...literal, ...related])];
 }

@@ -2,27 +2,27 @@ import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { fail, ok } from '../../base/result.ts';
 import { formatMoment, parseDuration } from '../../model/time.ts';
-import { momentOf } from '../../scenario/document/captions.ts';
+import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { asLine } from '../base/server-name.ts';
-import { withEditedCaption, withReboundCaption, type Telling } from '../state/authoring.ts';
-import { buttonWords } from '../state/command-words.ts';
+import { asDisplayLine } from '../base/server-name.ts';
+import { withEditedCaption, withReboundCaption, type ScenarioTexts } from '../state/authoring.ts';
+import { playButtonLabel } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isUntouched, missedStops } from '../state/lesson.ts';
+import { isRunUnchanged, missedStops } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { PointsField } from './points-field.tsx';
-import { retell } from './retell.ts';
+import { CaptionTargetField } from './points-field.tsx';
+import { editStoryText } from './retell.ts';
 import { TextField } from './text-field.tsx';
-import type { Bindings, Offer } from './use-bindings.ts';
+import type { CaptionBindings, BindingOption } from './use-bindings.ts';
 
 interface Props {
   readonly beat: Beat;
   /** The following caption, to which this caption's button leads; undefined for the last caption. */
   readonly next: Beat | undefined;
   readonly number: number;
-  readonly bindings: Bindings;
+  readonly bindings: CaptionBindings;
   readonly remove: () => void;
 }
 
@@ -31,7 +31,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const page = usePage();
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
-  const editMoment = (telling: Telling, text: string) => {
+  const editMoment = (telling: ScenarioTexts, text: string) => {
     const at = parseDuration(text.replace(/\s/g, ''));
     if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatMoment(untilUs)));
     return ok(withEditedCaption(telling, id, { on: { at } }));
@@ -39,17 +39,17 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
   const marks = useUi((state) => state.marks);
-  const known = momentOf(beat, marks);
+  const known = captionTimeOf(beat, marks);
   const isMissed = useUi(
     (state) =>
       state.lesson !== null &&
-      isUntouched(state.lesson.run, state) &&
+      isRunUnchanged(state.lesson.run, state) &&
       missedStops(state.lesson).some((stop) => stop.id === id),
   );
   const unreached = isMissed ? say.author.never : say.author.notYet;
-  const nextAt = next === undefined ? null : momentOf(next, marks);
+  const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =
-    known === null || nextAt === null ? '' : asLine(withIds(buttonWords(commands, known, nextAt)));
+    known === null || nextAt === null ? '' : asDisplayLine(withIds(playButtonLabel(commands, known, nextAt)));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
@@ -87,10 +87,10 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
           }
           className="field h-auto field-sizing-content min-h-[48px] w-full resize-y py-[6px] text-xs leading-[17px]"
         />
-        <PointsField
+        <CaptionTargetField
           points={beat.points}
           onChange={(points = '') =>
-            void retell(page, (telling) => ok(withEditedCaption(telling, id, { points })))
+            void editStoryText(page, (telling) => ok(withEditedCaption(telling, id, { points })))
           }
         />
         <label className="flex flex-1 basis-[200px] items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
@@ -126,11 +126,11 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
   const toggle = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
   const { moment, events, whyNot } = bindings;
-  const bind = async (offer: Offer) => {
+  const bind = async (offer: BindingOption) => {
     setOpen(false);
     toggle.current?.focus();
     const { marks } = page.store.getState();
-    const done = await retell(page, (telling) => ok(withReboundCaption(telling, id, offer, marks)));
+    const done = await editStoryText(page, (telling) => ok(withReboundCaption(telling, id, offer, marks)));
     if (!done.ok) page.controller.toast('problem', done.error);
   };
   return (

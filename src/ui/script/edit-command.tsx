@@ -4,8 +4,8 @@ import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
-import { wordsOfForm } from '../actions/form/fields.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { formStrings } from '../actions/form/fields.ts';
+import { applyClick } from '../state/act-alone.ts';
 import { editCommand, removeCommand } from '../state/command-edits.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
@@ -43,9 +43,9 @@ export function EditCommand() {
         <button
           type="button"
           className="btn"
-          onClick={closing(() => actAlone(controller, { do: 'heal', id: active.id }))}
+          onClick={closing(() => applyClick(controller, { do: 'heal', id: active.id }))}
         >
-          {wordsOfForm().healNow}
+          {formStrings().healNow}
         </button>
       )}
       <button type="button" className="btn" onClick={closing(() => removeCommand(controller, editing))}>

@@ -2,16 +2,16 @@ import { useRef, useState } from 'react';
 import { ok } from '../../base/result.ts';
 import { samePlain } from '../../base/same.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { pointsOf, withCaption } from '../state/authoring.ts';
+import { captionTargetOf, withCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { PointsField } from './points-field.tsx';
-import { retell } from './retell.ts';
-import type { Bindings, Offer } from './use-bindings.ts';
+import { CaptionTargetField } from './points-field.tsx';
+import { editStoryText } from './retell.ts';
+import type { CaptionBindings, BindingOption } from './use-bindings.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 /** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
-export function NewCaption({ story, bindings }: { story: string; bindings: Bindings }) {
+export function NewCaption({ story, bindings }: { story: string; bindings: CaptionBindings }) {
   const page = usePage();
   const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
@@ -19,7 +19,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
   const draftKey = `${story}/new`;
   const caption = useDraft(draftKey) ?? '';
   const { moment, events, whyNot } = bindings;
-  const [picked, pick] = useState<Offer['on'] | null>(null);
+  const [picked, pick] = useState<BindingOption['on'] | null>(null);
   const bound = events.find(({ on }) => samePlain(on, picked)) ?? moment;
   const { playing, selection } = useUi((state) => ({
     playing: state.playing,
@@ -29,7 +29,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
   const [chosen, choose] = useState<{ selection: EntityRef | null; points: EntityRef | undefined } | null>(
     null,
   );
-  const points = chosen?.selection === selection ? chosen.points : pointsOf(selection);
+  const points = chosen?.selection === selection ? chosen.points : captionTargetOf(selection);
   const submit = async () => {
     const added = {
       caption: caption.trim(),
@@ -41,7 +41,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
     pick(null);
     // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
-    const done = await retell(page, (telling) =>
+    const done = await editStoryText(page, (telling) =>
       ok({ ...telling, beats: withCaption(telling.beats, added, bound.at, marks) }),
     );
     if (done.ok) return;
@@ -88,7 +88,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
           ))}
           {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
         </div>
-        <PointsField points={points} onChange={(ref) => choose({ selection, points: ref })} />
+        <CaptionTargetField points={points} onChange={(ref) => choose({ selection, points: ref })} />
         <button
           type="button"
           className="btn"

@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { asLine } from '../base/server-name.ts';
-import { pointsOf } from '../state/authoring.ts';
+import { asDisplayLine } from '../base/server-name.ts';
+import { captionTargetOf } from '../state/authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
@@ -11,8 +11,8 @@ interface Props {
 }
 
 /** A menu that chooses what a caption points at: its current target, the selection, a part of the stage that cannot be selected, or nothing. */
-export function PointsField({ points, onChange }: Props) {
-  const selected = useUi(({ selection }) => pointsOf(selection));
+export function CaptionTargetField({ points, onChange }: Props) {
+  const selected = useUi(({ selection }) => captionTargetOf(selection));
   const withIds = useRealIds();
   const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
   const parts = new Map<string, string>(Object.entries(say.author.parts));
@@ -29,7 +29,7 @@ export function PointsField({ points, onChange }: Props) {
         <option value="">{say.author.nothing}</option>
         {choices.map((ref) => (
           <option key={ref} value={ref}>
-            {parts.get(ref) ?? asLine(withIds(nameOf(ref)))}
+            {parts.get(ref) ?? asDisplayLine(withIds(nameOf(ref)))}
           </option>
         ))}
       </select>

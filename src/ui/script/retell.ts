@@ -1,9 +1,15 @@
 import { hash32 } from '../../base/hash.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { momentOf } from '../../scenario/document/captions.ts';
+import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { Beat, ScenarioDoc } from '../../scenario/document/document.ts';
-import { aheadOfClicks, captionsOf, retold, withCaption, type Telling } from '../state/authoring.ts';
+import {
+  moveCaptionsBeforeClicks,
+  captionsOf,
+  withScenarioTexts,
+  withCaption,
+  type ScenarioTexts,
+} from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
 import { draftAt, setDraft } from './use-draft.ts';
 
@@ -14,9 +20,9 @@ type Removal = readonly { readonly beat: Beat; readonly at: SimTime | null }[];
 
 /** A function that edits the run's title, summary and captions, and may also change the list of removals that can be undone. */
 type Edit = (
-  telling: Telling,
+  telling: ScenarioTexts,
   removals: readonly Removal[],
-) => Result<Telling & { readonly removals?: readonly Removal[] }>;
+) => Result<ScenarioTexts & { readonly removals?: readonly Removal[] }>;
 
 /**
  * Returns the storage key for a scenario's removed captions, which are kept with the drafts to survive a reload. Many lessons share a
@@ -32,14 +38,17 @@ const removalsOf = (scenario: ScenarioDoc) => JSON.parse(draftAt(removalsKey(sce
  * Applies an edit to the run's title, summary and captions. Captions are written for all of the run's commands, so no command counts as a
  * user's click afterwards.
  */
-export function retell({ controller, engine, store }: Author, edit: Edit): Promise<Result<unknown>> {
+export function editStoryText({ controller, engine, store }: Author, edit: Edit): Promise<Result<unknown>> {
   return controller.retell(async () => {
     const open = await engine.document();
     const state = store.getState();
     const edited = edit({ title: open.title, shows: open.shows, beats: captionsOf(state) }, removalsOf(open));
     if (!edited.ok) return edited;
     const { removals = removalsOf(open), ...telling } = edited.value;
-    const next = retold(open, { ...telling, beats: aheadOfClicks(telling.beats, state) });
+    const next = withScenarioTexts(open, {
+      ...telling,
+      beats: moveCaptionsBeforeClicks(telling.beats, state),
+    });
     if (!next.ok) return next;
     setDraft(removalsKey(open), null);
     // Keep the removals already stored under the new key: two lessons whose captions were all removed share a key, and neither may lose
@@ -51,16 +60,16 @@ export function retell({ controller, engine, store }: Author, edit: Edit): Promi
 }
 
 export function removeCaptions(page: Author, isMeant: (beat: Beat) => boolean): Promise<Result<unknown>> {
-  return retell(page, ({ beats, ...rest }, earlier) => {
+  return editStoryText(page, ({ beats, ...rest }, earlier) => {
     const { marks } = page.store.getState();
-    const removal = beats.filter(isMeant).map((beat) => ({ beat, at: momentOf(beat, marks) }));
+    const removal = beats.filter(isMeant).map((beat) => ({ beat, at: captionTimeOf(beat, marks) }));
     const removals = removal.length === 0 ? earlier : [...earlier, removal];
     return ok({ ...rest, beats: beats.filter((beat) => !isMeant(beat)), removals });
   });
 }
 
 export function undoRemoval(page: Author): Promise<Result<unknown>> {
-  return retell(page, (telling, removals) => {
+  return editStoryText(page, (telling, removals) => {
     const { marks } = page.store.getState();
     const beats = (removals.at(-1) ?? []).reduce(
       (all, { beat, at }) => withCaption(all, beat, at ?? Infinity, marks),

@@ -1,28 +1,28 @@
 import { Redo2, Undo2 } from 'lucide-react';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
-import { asLine } from '../base/server-name.ts';
-import { holdsUntil } from '../narration/script.ts';
+import { asDisplayLine } from '../base/server-name.ts';
+import { captionsValidUntil } from '../narration/script.ts';
 import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
-import { branchWords, stepWords } from '../state/command-words.ts';
+import { describeBranch, commandLabel } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
-import { forkOf } from '../state/versions.ts';
+import { divergenceTimeOf } from '../state/versions.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { useVenue } from '../widgets/use-venue.ts';
+import { useDisplayMode } from '../widgets/use-venue.ts';
 import { CaptionsForm } from './captions-form.tsx';
 import { TryNext } from './try-next.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 
 /** The dock's Script tool: the run's commands, its abandoned branches, and its captions. */
 export function ScriptTool() {
-  const { isPhone } = useVenue();
+  const { isPhone } = useDisplayMode();
   const scenario = useUi((state) => state.scenario);
   if (scenario === null) return null;
   return (
@@ -56,7 +56,7 @@ function Head() {
       redos: versions.redo.length,
       // The suggested next action belongs to a caption, and is shown only while that caption still applies.
       tryNext:
-        scenario !== null && original !== null && shownAt < holdsUntil(original, scenario, commands)
+        scenario !== null && original !== null && shownAt < captionsValidUntil(original, scenario, commands)
           ? text
           : '',
     }),
@@ -110,7 +110,7 @@ function CommandList() {
     marks,
     commands,
     draft: null,
-    wordsOf: (command) => stepWords(command, commands),
+    wordsOf: (command) => commandLabel(command, commands),
     refusedWords: say.timeline.refused,
   });
   if (commands.every(isContinuation)) return <p className="text-ink-3">{say.script.none}</p>;
@@ -120,7 +120,9 @@ function CommandList() {
         // Hide the command that the page adds automatically when a run continues past its end.
         if (isContinuation(command)) return null;
         const flag = flags.find((each) => each.command === index);
-        const words = asLine(withIds(withZoneNames(flag?.words ?? stepWords(command, commands), { azs })));
+        const words = asDisplayLine(
+          withIds(withZoneNames(flag?.words ?? commandLabel(command, commands), { azs })),
+        );
         return (
           <li key={`${index} ${command.at}`} className={ROW}>
             <button
@@ -177,8 +179,8 @@ function Branches() {
       <h3 className="mt-3 mb-1 text-sm font-semibold">{say.timeline.branches}</h3>
       <ul>
         {branches.toReversed().map((branch) => {
-          const words = withStageNames(withIds(branchWords(branch, commands)));
-          const fork = formatMoment(forkOf(branch, commands));
+          const words = withDisplayNames(withIds(describeBranch(branch, commands)));
+          const fork = formatMoment(divergenceTimeOf(branch, commands));
           return (
             <li key={branches.indexOf(branch)} className={ROW}>
               <span className="num shrink-0 text-2xs text-ink-3">{fork}</span>

@@ -1,9 +1,9 @@
 import { Lightbulb } from 'lucide-react';
 import { useMemo } from 'react';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { statementOf } from '../../model/actions/index.ts';
-import { useJudged } from '../actions/judge.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import { useCheckedOffers } from '../actions/judge.ts';
 import { offer } from '../offers/offer.ts';
 import { actInScript } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
@@ -16,7 +16,9 @@ export function TryNext({ text }: { text: string }) {
     const action = parseAction(text);
     return action.ok ? [offer('data', action.value, text, [])] : [];
   }, [text]);
-  const suggested = useJudged(offers)?.find(({ words, impossible }) => words === text && impossible === '');
+  const suggested = useCheckedOffers(offers)?.find(
+    ({ words, impossible }) => words === text && impossible === '',
+  );
   if (suggested === undefined) return null;
   return (
     <button
@@ -27,7 +29,7 @@ export function TryNext({ text }: { text: string }) {
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>
-      {withStageNames(tell(statementOf(suggested.action)))}
+      {withDisplayNames(tell(actionStatement(suggested.action)))}
     </button>
   );
 }

@@ -1,24 +1,29 @@
 import { useEffect, useState } from 'react';
 import { fail, type Result } from '../../base/result.ts';
 import { formatMoment } from '../../model/time.ts';
-import { anchorsAt, type Anchor, type Binding, type NoAnchor } from '../state/authoring.ts';
+import {
+  anchorsAt,
+  type CaptionAnchor,
+  type CaptionBinding,
+  type NoAnchorReason,
+} from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellEvent } from '../strings/index.ts';
+import { say, eventLogText } from '../strings/index.ts';
 
-export interface Offer extends Binding {
+export interface BindingOption extends CaptionBinding {
   readonly words: string;
 }
 
-export interface Bindings {
+export interface CaptionBindings {
   /** The option that binds a caption to the playhead's time. */
-  readonly moment: Offer;
-  readonly events: readonly Offer[];
+  readonly moment: BindingOption;
+  readonly events: readonly BindingOption[];
   /** Why there is no event to bind a caption to; null if there are some. */
-  readonly whyNot: NoAnchor | null;
+  readonly whyNot: NoAnchorReason | null;
 }
 
 /** Returns the time and the events to which a caption can be bound at the playhead. Events are looked up only while the run is paused. */
-export function useBindings(): Bindings {
+export function useCaptionBindings(): CaptionBindings {
   const { engine, store } = usePage();
   const { at, isMoving, selection, commands } = useUi((state) => ({
     at: Math.floor(state.shownAt),
@@ -26,7 +31,9 @@ export function useBindings(): Bindings {
     selection: state.selection,
     commands: state.commands,
   }));
-  const [anchors, setAnchors] = useState<Result<readonly Anchor[], NoAnchor>>(fail('unselected'));
+  const [anchors, setAnchors] = useState<Result<readonly CaptionAnchor[], NoAnchorReason>>(
+    fail('unselected'),
+  );
   useEffect(() => {
     if (isMoving) return undefined;
     let open = true;
@@ -41,7 +48,7 @@ export function useBindings(): Bindings {
     moment: { on: { at }, at, words: say.author.atMoment(formatMoment(at)) },
     events: (anchors.ok ? anchors.value : []).map(({ event, ...binding }) => ({
       ...binding,
-      words: say.author.atEvent(tellEvent(event), formatMoment(binding.at)),
+      words: say.author.atEvent(eventLogText(event), formatMoment(binding.at)),
     })),
     whyNot: anchors.ok ? null : anchors.error,
   };

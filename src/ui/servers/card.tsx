@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { ProcessHealth } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { describe } from '../state/describe.ts';
+import { describeEntity } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -43,7 +43,7 @@ export function Card({
   const { controller } = usePage();
   const { chosen, described } = useUi(({ selection, shown }) => ({
     chosen: selection === refName,
-    described: shown === null ? undefined : describe(shown, refName)?.name,
+    described: shown === null ? undefined : describeEntity(shown, refName)?.name,
   }));
   return (
     <button

@@ -1,5 +1,5 @@
 import type { Frame, ProcessRow } from '../../model/frame.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatDuration } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
@@ -25,7 +25,7 @@ export function EtcdLines({ frame: { etcd } }: { frame: Frame }) {
   return (
     <>
       <span>
-        {say.lane.owner} {withStageNames(etcd.ownerProcess)}
+        {say.lane.owner} {withDisplayNames(etcd.ownerProcess)}
       </span>
       <span>{say.lane.lease(formatDuration(etcd.ownerLeaseLeftUs))}</span>
     </>

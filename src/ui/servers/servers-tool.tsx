@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import type { Frame, ProcessRow } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { ActionsMenu } from '../actions/actions-menu.tsx';
-import { cutOf } from '../base/cut-zones.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { lagUsOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
-import { linkTrouble } from '../state/describe.ts';
+import { linkFaultText } from '../state/describe.ts';
 import { bytesPerS, count, usd } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CaptureCard } from './capture-card.tsx';
@@ -44,7 +44,7 @@ export function ServersTool() {
               <CardRow
                 key={zone.id}
                 name={
-                  cutOf(frame.faults, zone.id) !== undefined
+                  zoneCutFault(frame.faults, zone.id) !== undefined
                     ? say.lane.zoneCut(zoneName(zone))
                     : zoneName(zone)
                 }
@@ -111,7 +111,7 @@ function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readonly [Zon
   const rows = frame.links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const sum = (field: 'bytesPerS' | 'messagesPerS' | 'usdPerMonth') =>
     rows.reduce((all, row) => all + row[field], 0);
-  const trouble = [...new Set(rows.map(linkTrouble))].filter((words) => words !== '').join(', ');
+  const trouble = [...new Set(rows.map(linkFaultText))].filter((words) => words !== '').join(', ');
   const [aName, bName] = [zoneNameIn(frame, a), zoneNameIn(frame, b)];
   const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), count(sum('messagesPerS')));
   return (

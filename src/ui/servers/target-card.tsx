@@ -3,7 +3,7 @@ import type { Frame, TargetPart, TargetRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { age, count } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
-import { describe } from '../state/describe.ts';
+import { describeEntity } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
@@ -20,7 +20,7 @@ export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow
       width="wide"
       refName={ref}
       title={row.changefeed}
-      name={`${row.changefeed}: ${describe(frame, ref)?.name ?? row.process}`}
+      name={`${row.changefeed}: ${describeEntity(frame, ref)?.name ?? row.process}`}
       health={row.health}
       tag={
         <span>

@@ -4,7 +4,7 @@ import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { Part } from './part.tsx';
+import { ShareSection } from './part.tsx';
 
 const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: string; readonly file: string }[] =
   [
@@ -13,7 +13,7 @@ const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: strin
     { format: 'jsonl', name: 'JSONL', file: 'jsonl' },
   ];
 
-export function TracePart() {
+export function TraceExportSection() {
   const { controller, engine, store } = usePage();
   const [busy, setBusy] = useState(false);
   const save = async (format: TraceFormat, file: string) => {
@@ -26,7 +26,7 @@ export function TracePart() {
     else controller.toast('problem', say.sharing.failed(made.error));
   };
   return (
-    <Part title={say.sharing.trace} words={say.sharing.traceWords}>
+    <ShareSection title={say.sharing.trace} words={say.sharing.traceWords}>
       <div className="flex flex-wrap gap-2">
         {TRACE_FILES.map(({ format, name, file }) => (
           <button
@@ -41,11 +41,11 @@ export function TracePart() {
           </button>
         ))}
       </div>
-    </Part>
+    </ShareSection>
   );
 }
 
-export function DocumentPart() {
+export function DocumentSection() {
   const page = usePage();
   const { controller, engine } = page;
   const input = useRef<HTMLInputElement>(null);
@@ -55,7 +55,7 @@ export function DocumentPart() {
     saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(toSparse(scenario), null, 2)}\n`);
   };
   return (
-    <Part title={say.sharing.document} words={say.sharing.documentWords}>
+    <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>
       <div className="flex flex-wrap gap-2">
         <button type="button" className="btn" onClick={() => void save()}>
           {say.sharing.saveDocument}
@@ -79,6 +79,6 @@ export function DocumentPart() {
           }}
         />
       </div>
-    </Part>
+    </ShareSection>
   );
 }

@@ -26,7 +26,7 @@ export interface DemoAction {
   readonly verb: VerbCall | null;
 }
 
-export interface ActedRun {
+export interface RunWithClicks {
   readonly commands: readonly ScenarioCommand[];
   /** True for a command that the user gave and the run accepted. The Playwright driver throws on a refused command. */
   readonly isClick: (command: ScenarioCommand) => boolean;
@@ -40,7 +40,7 @@ export interface ActedRun {
  * Splits a run's commands into a `script` and `actions`, such that performing the actions in a run with that script gives exactly the
  * original list.
  */
-export function splitCommands(run: ActedRun): { script: ScenarioCommand[]; actions: DemoAction[] } {
+export function splitCommands(run: RunWithClicks): { script: ScenarioCommand[]; actions: DemoAction[] } {
   const { commands, isClick, continues } = run;
   const continuation = commands.findIndex(isContinuation);
   // A command before the `continueRun` command was not a click, and clicking it in the demo would continue the run too early.
@@ -65,7 +65,7 @@ export function splitCommands(run: ActedRun): { script: ScenarioCommand[]; actio
   return { script: commands.filter((each) => !given.has(each)), actions: [...actions.values()].reverse() };
 }
 
-function verbOf(command: ScenarioCommand, run: ActedRun): VerbCall | null {
+function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
   if (command.do === 'kill' && command.process.startsWith('capture-'))
     return { method: 'killCapture', target: { capture: command.process } };
   if (!takesTestWrite(command) || !hasButtonsTestWrite(command, run)) return null;
@@ -80,7 +80,7 @@ function verbOf(command: ScenarioCommand, run: ActedRun): VerbCall | null {
 }
 
 /** True if the verb's button would send exactly the test write that the operation has, or none where it has none. */
-function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: ActedRun): boolean {
+function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: RunWithClicks): boolean {
   const write = testWriteOf(operation, commands);
   if (freezes === null || write === undefined) return freezes === null && write === undefined;
   const start = write.key.replace(/-test\d+$/, '');

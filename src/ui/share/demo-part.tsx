@@ -6,13 +6,13 @@ import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
-import { Part } from './part.tsx';
+import { ShareSection } from './part.tsx';
 
 const COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
 const SOURCE = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
 
 /** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
-export function DemoPart() {
+export function DemoScriptSection() {
   const { controller, engine, store, crashed } = usePage();
   const [script, setScript] = useState('');
   const buttons = useRef<HTMLDivElement>(null);
@@ -31,7 +31,7 @@ export function DemoPart() {
     else controller.toast('problem', words.clipboard);
   };
   return (
-    <Part title={words.demo} words={words.demoWords}>
+    <ShareSection title={words.demo} words={words.demoWords}>
       <textarea readOnly wrap="off" value={script} rows={7} aria-label={words.demo} className={SOURCE} />
       <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
         <button type="button" className="btn" disabled={script === ''} onClick={() => void copy()}>
@@ -48,6 +48,6 @@ export function DemoPart() {
       </div>
       <pre className={`${SOURCE} whitespace-pre-wrap`}>{COMMANDS}</pre>
       <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>
-    </Part>
+    </ShareSection>
   );
 }

@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isAddedCaption, momentOf } from '../../scenario/document/captions.ts';
+import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
 import { isAddedTo, isNotIn } from '../../scenario/document/commands.ts';
 import type { Beat, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
@@ -8,7 +8,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { needsTestWrite } from '../actions/take-verb.ts';
 import { expectedAnswerAt } from '../narration/episode.ts';
-import { EVERYTHING } from '../state/questions.ts';
+import { BASE_TRACE_FILTER } from '../state/questions.ts';
 import type { UiState } from '../state/store.ts';
 import { splitCommands } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
@@ -38,7 +38,7 @@ export async function planDemo(
     freezes: needsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
   });
   const captions = (isAuthored ? beats : []).flatMap((beat) => {
-    const at = momentOf(beat, marks);
+    const at = captionTimeOf(beat, marks);
     return at === null ? [] : { at, words: captionOf(beat) };
   });
   const clicks = actions.map(({ command }) => command);
@@ -52,7 +52,12 @@ export async function planDemo(
 }
 
 async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): Promise<SimTime[]> {
-  const filter = { ...EVERYTHING, before, kinds: ['region.merge-prepared'], limit: FREEZES_MAX } as const;
+  const filter = {
+    ...BASE_TRACE_FILTER,
+    before,
+    kinds: ['region.merge-prepared'],
+    limit: FREEZES_MAX,
+  } as const;
   return (await engine.trace(filter)).records.map(({ at }) => at);
 }
 

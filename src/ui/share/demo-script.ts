@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
 import { isNotIn } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { plain, toSparse } from '../../scenario/document/sparse.ts';
+import { cloneAsJson, toSparse } from '../../scenario/document/sparse.ts';
 import type { JsonObject } from '../../scenario/document/sparse.ts';
 import { timersOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
@@ -109,7 +109,7 @@ function opening(scenario: ScenarioDoc, story: Story | null) {
 
 /** Returns the fields in which `scenario` differs from `story`, in the form that a JSON document has. */
 function changedFields(story: ScenarioDoc, scenario: ScenarioDoc): JsonObject {
-  const [before, after, whole] = [written(story), written(scenario), plain(scenario)];
+  const [before, after, whole] = [written(story), written(scenario), cloneAsJson(scenario)];
   return Object.fromEntries(
     Object.entries(whole)
       .filter(([name]) => !samePlain(before[name], after[name]))
@@ -120,7 +120,7 @@ function changedFields(story: ScenarioDoc, scenario: ScenarioDoc): JsonObject {
 /** Converts a scenario to its JSON document. Each command's first field is its time, in seconds. */
 function written(scenario: ScenarioDoc): JsonObject {
   const commands = scenario.commands.map(({ at, do: kind, ...fields }) =>
-    plain({ at: formatSeconds(at), do: kind, ...fields }),
+    cloneAsJson({ at: formatSeconds(at), do: kind, ...fields }),
   );
   return { ...toSparse(scenario), ...(commands.length > 0 && { commands }) };
 }

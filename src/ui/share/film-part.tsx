@@ -5,20 +5,20 @@ import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { FILM_FRAMES_MAX, filmOf, framesOf } from './film.ts';
-import { Part } from './part.tsx';
+import { VIDEO_FRAMES_MAX, renderVideo, videoFrameCount } from './film.ts';
+import { ShareSection } from './part.tsx';
 import { paneElement } from '../image/picture.ts';
-import { sourceOf } from '../image/source.ts';
+import { attributionOf } from '../image/source.ts';
 
 /**
  * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
  * neither a trade-off curve nor two runs side by side.
  */
-export function canFilm({ screen, lesson, tradeOff }: UiState): boolean {
+export function canRecordVideo({ screen, lesson, tradeOff }: UiState): boolean {
   return brokenRuleOf(screen) === null && lesson?.isOpen !== true && tradeOff === null;
 }
 
-export function FilmPart() {
+export function VideoSection() {
   const { store, controller } = usePage();
   const state = useUi((all) => ({ at: all.shownAt, rate: all.rate, untilUs: all.untilUs }));
   const [from, setFrom] = useState(() => `${(Math.max(0, state.at - 2_000_000) / 1e6).toFixed(1)}s`);
@@ -33,8 +33,8 @@ export function FilmPart() {
     fromUs === null || toUs === null || toUs <= fromUs || toUs > state.untilUs
       ? null
       : { from: fromUs, to: toUs, rate: state.rate };
-  const frames = plan === null ? 0 : framesOf(plan);
-  const tooLong = frames > FILM_FRAMES_MAX ? say.sharing.filmLong(FILM_FRAMES_MAX) : '';
+  const frames = plan === null ? 0 : videoFrameCount(plan);
+  const tooLong = frames > VIDEO_FRAMES_MAX ? say.sharing.filmLong(VIDEO_FRAMES_MAX) : '';
   const problem = plan === null ? say.sharing.filmRange : tooLong;
   const record = async () => {
     const pane = paneElement('story');
@@ -47,14 +47,14 @@ export function FilmPart() {
     controller.pause();
     setShare(0);
     try {
-      const film = await filmOf(
+      const film = await renderVideo(
         pane,
         plan,
         async (at) => {
           await controller.seek(at);
           await controller.idle();
           await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
-          return sourceOf(store.getState(), pane);
+          return attributionOf(store.getState(), pane);
         },
         (done, leftS) => {
           setShare(done);
@@ -71,7 +71,7 @@ export function FilmPart() {
   };
   const field = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
   return (
-    <Part title={say.sharing.film} words={say.sharing.filmWords}>
+    <ShareSection title={say.sharing.film} words={say.sharing.filmWords}>
       <div className="flex flex-wrap items-center gap-2 text-xs">
         <label className="flex items-center gap-1">
           {say.sharing.from}
@@ -96,6 +96,6 @@ export function FilmPart() {
         )}
       </div>
       <p className="mt-1 text-2xs text-ink-3">{problem === '' ? say.sharing.filmFrames(frames) : problem}</p>
-    </Part>
+    </ShareSection>
   );
 }

@@ -1,13 +1,13 @@
 import { runAddress, type Address } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
+import { moveCaptionsBeforeClicks, captionsOf } from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
 import { choicesOf } from '../state/viewpoint.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
 export async function addressAsLesson({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<Address> {
   const state = store.getState();
-  const run = { ...(await engine.document()), beats: aheadOfClicks(captionsOf(state), state) };
+  const run = { ...(await engine.document()), beats: moveCaptionsBeforeClicks(captionsOf(state), state) };
   return runAddress(
     run,
     { ...NO_VIEWPOINT, look: 'lesson', ...choicesOf(state) },

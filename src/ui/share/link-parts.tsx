@@ -7,11 +7,11 @@ import { usePage, useUi } from '../state/context.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { embedSnippet } from './embed-snippet.ts';
-import { Part } from './part.tsx';
+import { ShareSection } from './part.tsx';
 import type { SharedLink } from './use-link.ts';
 
 /** The checkbox that shares the run as a lesson. Shown only for a plain run, since an open lesson is always shared as a lesson. */
-export function LessonChoice({
+export function ShareAsLessonToggle({
   link,
   onChange,
 }: {
@@ -47,10 +47,10 @@ export function LessonChoice({
   );
 }
 
-export function LinkPart({ link }: { link: SharedLink }) {
+export function LinkSection({ link }: { link: SharedLink }) {
   const page = usePage();
   return (
-    <Part
+    <ShareSection
       title={say.sharing.link}
       words={link.isLesson ? say.sharing.lessonLinkWords : say.sharing.linkWords}
     >
@@ -71,11 +71,11 @@ export function LinkPart({ link }: { link: SharedLink }) {
         </button>
       </div>
       <p className="num mt-1 text-2xs text-ink-3">{say.sharing.length(link.text.length)}</p>
-    </Part>
+    </ShareSection>
   );
 }
 
-export function OneFilePart({ link }: { link: SharedLink }) {
+export function SingleFileSection({ link }: { link: SharedLink }) {
   const page = usePage();
   const [busy, setBusy] = useState(false);
   const save = async () => {
@@ -86,11 +86,11 @@ export function OneFilePart({ link }: { link: SharedLink }) {
     else page.controller.toast('problem', say.sharing.failed(made.error));
   };
   return (
-    <Part title={say.sharing.oneFile} words={say.sharing.oneFileWords}>
+    <ShareSection title={say.sharing.oneFile} words={say.sharing.oneFileWords}>
       <button type="button" className="btn" disabled={busy} onClick={() => void save()}>
         {busy ? say.sharing.making : say.sharing.saveOneFile}
       </button>
-    </Part>
+    </ShareSection>
   );
 }
 
@@ -107,13 +107,13 @@ const EMBEDDED = [
   'recovery',
 ] as const;
 
-export function EmbedPart({ link }: { link: SharedLink }) {
+export function EmbedSection({ link }: { link: SharedLink }) {
   const { controller } = usePage();
   const title = useUi((state) => state.title);
   const [pane, setPane] = useState<EmbedView>('story');
   const snippet = link.text === '' ? '' : embedSnippet(link.text, link.isLesson ? 'story' : pane, title);
   return (
-    <Part
+    <ShareSection
       title={say.sharing.embed}
       words={link.isLesson ? say.sharing.lessonEmbedWords : say.sharing.embedWords}
     >
@@ -152,6 +152,6 @@ export function EmbedPart({ link }: { link: SharedLink }) {
       >
         {say.sharing.copySnippet}
       </button>
-    </Part>
+    </ShareSection>
   );
 }

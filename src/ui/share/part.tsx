@@ -1,7 +1,15 @@
 import type { ReactNode } from 'react';
 
 /** One section of the Share dialog. */
-export function Part({ title, words, children }: { title: string; words: string; children: ReactNode }) {
+export function ShareSection({
+  title,
+  words,
+  children,
+}: {
+  title: string;
+  words: string;
+  children: ReactNode;
+}) {
   return (
     <section className="min-w-0 break-inside-avoid pb-6">
       <h3 className="text-sm font-semibold">{title}</h3>

@@ -3,9 +3,9 @@ import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { Part } from './part.tsx';
+import { ShareSection } from './part.tsx';
 import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
-import { sourceOf } from '../image/source.ts';
+import { attributionOf } from '../image/source.ts';
 
 /** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
 type PaneName = 'story' | 'breaking' | 'details';
@@ -17,7 +17,7 @@ function panesOf({ screen, tool }: UiState): readonly PaneName[] {
 
 const nameOf = (pane: PaneName): string => (pane === 'details' ? say.dock.title : say.story.screen);
 
-export function PicturePart() {
+export function ImageSection() {
   const page = usePage();
   const { controller, store } = page;
   const panes = useUi(panesOf);
@@ -26,7 +26,7 @@ export function PicturePart() {
     const link = await page.link();
     const pane = paneElement(name);
     if (pane === null) return;
-    const source = sourceOf(store.getState(), pane, link.ok ? link.value : '');
+    const source = attributionOf(store.getState(), pane, link.ok ? link.value : '');
     try {
       saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, source));
     } catch (error) {
@@ -34,7 +34,7 @@ export function PicturePart() {
     }
   };
   return (
-    <Part title={say.sharing.picture} words={say.sharing.pictureWords}>
+    <ShareSection title={say.sharing.picture} words={say.sharing.pictureWords}>
       <ul>
         {panes.map((name) => (
           <li key={name} className="flex items-center gap-2 border-t border-hairline py-[5px] text-xs">
@@ -53,6 +53,6 @@ export function PicturePart() {
           </li>
         ))}
       </ul>
-    </Part>
+    </ShareSection>
   );
 }

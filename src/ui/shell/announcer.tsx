@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { usePage } from '../state/context.ts';
-import { inOneBreath, newsBetween } from '../state/news.ts';
-import type { Heard, News } from '../state/news.ts';
+import { joinAnnouncements, announcementsBetween } from '../state/news.ts';
+import type { AnnouncerInput, Announcement } from '../state/news.ts';
 
 /** The least time between two `aria-live="polite"` announcements, so that a screen reader can finish each. */
 const BREATH_MS = 2_000;
@@ -12,28 +12,28 @@ export function Announcer() {
   const [polite, setPolite] = useState('');
   const [urgent, setUrgent] = useState('');
   useEffect(() => {
-    let before: Heard | null = null;
+    let before: AnnouncerInput | null = null;
     let run = store.getState().scenario;
-    let waiting: News[] = [];
+    let waiting: Announcement[] = [];
     let timer: ReturnType<typeof setTimeout> | null = null;
     const speak = () => {
       timer = null;
       if (waiting.length === 0) return;
-      setPolite(inOneBreath(waiting));
+      setPolite(joinAnnouncements(waiting));
       waiting = [];
       timer = setTimeout(speak, BREATH_MS);
     };
     const stop = store.subscribe(({ shown, marks, scenario }) => {
       if (shown === null || shown === before?.frame) return;
-      const after: Heard = { frame: shown, marks };
+      const after: AnnouncerInput = { frame: shown, marks };
       // Frames of different runs are not compared.
-      const news = before === null || scenario !== run ? [] : newsBetween(before, after);
+      const news = before === null || scenario !== run ? [] : announcementsBetween(before, after);
       // Drop the queued announcements: they are not true of another run, or of an earlier moment.
       if (scenario !== run || shown.at < (before?.frame.at ?? 0)) waiting = [];
       before = after;
       run = scenario;
       const now = news.filter(({ weight }) => weight === 'urgent');
-      if (now.length > 0) setUrgent(inOneBreath(now));
+      if (now.length > 0) setUrgent(joinAnnouncements(now));
       waiting.push(...news.filter(({ weight }) => weight !== 'urgent'));
       if (timer === null) speak();
     });

@@ -1,28 +1,28 @@
 import { Fragment, lazy, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { Dock } from '../dock/dock.tsx';
-import { brokenRuleOf, hidesRun, RUN } from '../state/screen.ts';
+import { brokenRuleOf, hidesRun, RUN_SCREEN } from '../state/screen.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Announcer } from './announcer.tsx';
-import { Guard } from '../widgets/guard.tsx';
+import { ErrorBoundary } from '../widgets/guard.tsx';
 import { installKeys } from './keys.ts';
-import { installRemote } from './remote.ts';
+import { installPresenterKeys } from './remote.ts';
 import { PageContext, usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import type { DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { fetchWhenIdle, late } from '../widgets/late.ts';
-import { Crash, Toasts } from './notices.tsx';
+import { prefetchWhenIdle, lazyWithPrefetch } from '../widgets/late.ts';
+import { CrashAlert, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
-import { framedLesson } from '../state/lesson.ts';
+import { openLessonOf } from '../state/lesson.ts';
 
 // The command palette is prefetched, so that it receives the keys typed right after Ctrl K.
-const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
+const Palette = lazyWithPrefetch(async () => (await import('../actions/palette.tsx')).Palette);
 // These screens are loaded lazily: a first visit opens a story, which needs none of them.
 
-const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
+const BreakScreen = lazyWithPrefetch(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
-const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
+const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
 const LayoutsScreen = lazy(async () => ({
   default: (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,
@@ -30,8 +30,8 @@ const LayoutsScreen = lazy(async () => ({
 const BuilderScreen = lazy(async () => ({
   default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
-const EditCommand = late(async () => (await import('../script/edit-command.tsx')).EditCommand);
-const NewAction = late(async () => (await import('../actions/form/new-action.tsx')).NewAction);
+const EditCommand = lazyWithPrefetch(async () => (await import('../script/edit-command.tsx')).EditCommand);
+const NewAction = lazyWithPrefetch(async () => (await import('../actions/form/new-action.tsx')).NewAction);
 const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
@@ -41,7 +41,7 @@ const Share = onDemand(async () => (await import('../share/share-dialog.tsx')).S
 const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
   share: Share,
   demo: Share,
-  author: onDemand(async () => (await import('../script/captions-form.tsx')).AuthorDialog),
+  author: onDemand(async () => (await import('../script/captions-form.tsx')).CaptionsDialog),
   stories: onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog),
   help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),
   glossary: onDemand(async () => (await import('../glossary/glossary-dialog.tsx')).GlossaryDialog),
@@ -52,7 +52,7 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => installKeys(page), [page]);
-  useEffect(() => installRemote(page), [page]);
+  useEffect(() => installPresenterKeys(page), [page]);
   return (
     <PageContext.Provider value={page}>
       <Everything />
@@ -83,10 +83,10 @@ function Everything() {
       <CommandEditor />
       <Announcer />
       <DropHint />
-      <Crash />
-      <Guard page={page}>
+      <CrashAlert />
+      <ErrorBoundary page={page}>
         <Dialogs />
-      </Guard>
+      </ErrorBoundary>
     </Fragment>
   );
 }
@@ -96,13 +96,13 @@ function CurrentScreen() {
   const screen = useUi((state) => state.screen);
   const { hasLesson, isFramed } = useUi((state) => ({
     hasLesson: state.lesson !== null,
-    isFramed: framedLesson(state) !== null,
+    isFramed: openLessonOf(state) !== null,
   }));
   const isDown = useUi((state) => state.crash !== null);
   // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
   if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const guarded = (content: ReactNode, fallback: ReactNode) => (
-    <Guard page={page}>
+    <ErrorBoundary page={page}>
       <Suspense
         fallback={
           <>
@@ -114,7 +114,7 @@ function CurrentScreen() {
       >
         {content}
       </Suspense>
-    </Guard>
+    </ErrorBoundary>
   );
   if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
   if (screen.kind === 'course') return <CourseScreen />;
@@ -139,9 +139,9 @@ function CurrentScreen() {
       {screen.kind === 'run' && <HeaderBar />}
       {screen.kind === 'run' && guarded(hasLesson ? <LessonView /> : <StoryView />, null)}
       {rule === null && !isFramed && (
-        <Guard page={page}>
+        <ErrorBoundary page={page}>
           <Dock />
-        </Guard>
+        </ErrorBoundary>
       )}
     </>
   );
@@ -153,7 +153,7 @@ function CourseScreen() {
   useEffect(() => {
     store.setState({ dialog: 'stories' });
     return store.subscribe(({ dialog, screen }) => {
-      if (dialog === null && screen.kind === 'course') store.setState({ screen: RUN });
+      if (dialog === null && screen.kind === 'course') store.setState({ screen: RUN_SCREEN });
     });
   }, [store]);
   return <HeaderBar title={say.stories.title} hasLink={false} />;
@@ -202,7 +202,7 @@ function Dialogs() {
   const busy = useUi(
     (state) => state.phase === 'loading' || state.opening !== null || state.pendingSeek !== null,
   );
-  useEffect(() => (busy ? undefined : fetchWhenIdle()), [busy]);
+  useEffect(() => (busy ? undefined : prefetchWhenIdle()), [busy]);
   const { dialog, paletteOpen } = useUi((state) => ({
     dialog: state.dialog,
     paletteOpen: state.paletteOpen,

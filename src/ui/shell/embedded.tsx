@@ -7,13 +7,13 @@ import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
 import { ClockSwitch } from '../widgets/clock-switch.tsx';
-import { Guard } from '../widgets/guard.tsx';
+import { ErrorBoundary } from '../widgets/guard.tsx';
 import { Logo } from '../widgets/logo.tsx';
-import { Notes } from '../widgets/notes.tsx';
-import { Crash, Toasts } from './notices.tsx';
+import { HeaderNotes } from '../widgets/notes.tsx';
+import { CrashAlert, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
-import { framedLesson } from '../state/lesson.ts';
+import { openLessonOf } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import { titleOf } from '../state/title.ts';
 import './embedded.css';
@@ -22,7 +22,7 @@ const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-
 const BreakScreen = lazy(async () => ({
   default: (await import('../breaking/break-screen.tsx')).BreakScreen,
 }));
-const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
+const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
 
 /** The page as embedded in another site: the story, one part of the story, or one tool. */
 export function Embedded({ view }: { view: EmbedView }) {
@@ -31,7 +31,7 @@ export function Embedded({ view }: { view: EmbedView }) {
   const screen = useUi((state) => state.screen);
   const rule = view === 'story' ? brokenRuleOf(screen) : null;
   const hasLesson = useUi(({ lesson }) => lesson !== null);
-  const isFramed = useUi((state) => framedLesson(state) !== null) || rule !== null;
+  const isFramed = useUi((state) => openLessonOf(state) !== null) || rule !== null;
   const alone =
     rule === null ? <LessonView /> : <BreakScreen key={rule} rule={rule} header={false} onward={false} />;
   const own = screen.kind === 'path' ? <Path screen={screen} /> : alone;
@@ -40,8 +40,8 @@ export function Embedded({ view }: { view: EmbedView }) {
     <>
       <div className="embedded flex h-full min-h-0 flex-col">
         <EmbedHeader isFramed={isFramed} />
-        <Notes hasRun />
-        <Guard page={page}>
+        <HeaderNotes hasRun />
+        <ErrorBoundary page={page}>
           {hasLesson || rule !== null ? (
             own
           ) : (
@@ -60,10 +60,10 @@ export function Embedded({ view }: { view: EmbedView }) {
               <RunStrip />
             </div>
           )}
-        </Guard>
+        </ErrorBoundary>
       </div>
       <Toasts />
-      <Crash />
+      <CrashAlert />
     </>
   );
 }

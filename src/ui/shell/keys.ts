@@ -1,7 +1,7 @@
 import { tinykeys } from 'tinykeys';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
-import { framedLesson } from '../state/lesson.ts';
-import { showBroken } from '../state/navigate.ts';
+import { openLessonOf } from '../state/lesson.ts';
+import { showBrokenRule } from '../state/navigate.ts';
 import { brokenRuleOf, hidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
@@ -10,7 +10,7 @@ import { selectRange } from '../state/range.ts';
 import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
-import { horizonOf } from '../transport/layout-strip.ts';
+import { stripEndTimeOf } from '../transport/layout-strip.ts';
 
 /**
  * Installs the page's keyboard shortcuts, by physical key position, and returns a function that removes them. Input fields and dialogs keep
@@ -18,7 +18,7 @@ import { horizonOf } from '../transport/layout-strip.ts';
  */
 export function installKeys(page: Page): () => void {
   const { store, controller } = page;
-  const share = (part: number) => controller.seekBy(horizonOf(store.getState()) * part);
+  const share = (part: number) => controller.seekBy(stripEndTimeOf(store.getState()) * part);
   const tool = (id: ToolId) => showTool(controller, id);
   const always = (action: () => void) => (event: KeyboardEvent) => {
     const { screen, hasLetterKeys } = store.getState();
@@ -28,7 +28,7 @@ export function installKeys(page: Page): () => void {
   };
   // These shortcuts are off inside a lesson's frame, where a stray key must not open the full interface.
   const free = (action: () => void) => (event: KeyboardEvent) => {
-    if (framedLesson(store.getState()) === null) always(action)(event);
+    if (openLessonOf(store.getState()) === null) always(action)(event);
   };
   return tinykeys(window, {
     Space: free(() => controller.toggle()),
@@ -80,7 +80,7 @@ export function installKeys(page: Page): () => void {
     Escape: (event) => {
       if (busy(event) || hidesRun(store.getState().screen)) return;
       const { screen, selection, range } = store.getState();
-      if (brokenRuleOf(screen) !== null) showBroken(store, null);
+      if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
       else if (selection !== null) controller.select(null);
       else if (range !== null) selectRange(controller, null);
       else showTool(controller, null);
@@ -90,11 +90,11 @@ export function installKeys(page: Page): () => void {
 
 /** Toggles between the current story and the same story with the rule that it demonstrates switched off. */
 async function breakIt({ store, controller }: Page): Promise<void> {
-  if (brokenRuleOf(store.getState().screen) !== null) return showBroken(store, null);
-  const { ruleFor } = await import('../state/rules.ts');
-  const rule = ruleFor(store.getState());
+  if (brokenRuleOf(store.getState().screen) !== null) return showBrokenRule(store, null);
+  const { ruleToExplain } = await import('../state/rules.ts');
+  const rule = ruleToExplain(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
-  else showBroken(store, rule);
+  else showBrokenRule(store, rule);
 }
 
 /** True for a letter, digit or symbol pressed without Ctrl or Meta, which speech input may type by accident (WCAG 2.1.4). */

@@ -42,7 +42,7 @@ export function Toasts() {
 }
 
 /** The alert that says why the page cannot go on, with a button to restart. For a bug in Raftide it also has a link to the same moment. */
-export function Crash() {
+export function CrashAlert() {
   const page = usePage();
   const crash = useUi((state) => state.crash);
   if (crash === null) return null;

@@ -1,5 +1,5 @@
 import { isFullScreen } from '../base/full-screen.ts';
-import { showBroken } from '../state/navigate.ts';
+import { showBrokenRule } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
 import { brokenRuleOf, hidesRun } from '../state/screen.ts';
@@ -12,7 +12,7 @@ const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), text
  * Installs the keys of a presenter's remote: PageDown, PageUp, and a period to blank the screen. In full screen they are captured before
  * any control gets them, since the speaker cannot move the focus. Returns a function that removes the listeners.
  */
-export function installRemote({ store, controller }: Page): () => void {
+export function installPresenterKeys({ store, controller }: Page): () => void {
   const blank = document.createElement('div');
   blank.dataset['blank'] = '';
   blank.style.cssText = 'position:fixed;inset:0;z-index:1000;background:#000;cursor:none;pointer-events:auto';
@@ -46,7 +46,7 @@ export function installRemote({ store, controller }: Page): () => void {
     else if (isPeriod) {
       controller.pause();
       document.body.append(blank);
-    } else if (brokenRuleOf(screen) !== null) showBroken(store, null);
+    } else if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
     else if (tradeOff !== null) turnCurve(tradeOff, by);
     else turn(by);
   };

@@ -5,17 +5,22 @@ import type { RaftMessageContent } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { takeOffer } from '../actions/take-offer.ts';
 import { refTo } from '../base/refs.ts';
-import { offersFor, offersTo } from '../offers/offers.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { offersFor, readyOffersOfKind } from '../offers/offers.ts';
+import { applyClick } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
-import { frameWithMessage, openArrowBeside, returnToFlight, type ArrowSpot } from '../state/messages.ts';
+import {
+  frameWithMessage,
+  openAdjacentArrow,
+  seekToMessageFlight,
+  type ArrowHitArea,
+} from '../state/messages.ts';
 import { showTool } from '../state/tools.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { place } from './spot.tsx';
+import { rectStyle } from './spot.tsx';
 
 /** A popover with the content of a Raft message, and buttons to drop, delay or inspect the message. */
-export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSpot; name: string }) {
+export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHitArea; name: string }) {
   const page = usePage();
   const { controller, store } = page;
   const [content, setContent] = useState<RaftMessageContent | null>(null);
@@ -24,14 +29,16 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
   const ref = refTo.message(message.seq);
   const frame = frameWithMessage(store.getState(), ref);
   const offers =
-    frame === null ? [] : [...offersTo(frame, ref, 'dropMessage'), ...offersTo(frame, ref, 'delayMessage')];
+    frame === null
+      ? []
+      : [...readyOffersOfKind(frame, ref, 'dropMessage'), ...readyOffersOfKind(frame, ref, 'delayMessage')];
   const asking =
     frame && offersFor(frame, ref).find(({ asks, impossible }) => asks !== null && impossible === '');
   const close = () => store.getState().openArrow === key && store.setState({ openArrow: null });
   const words = say.arrow;
   return (
     <Popover.Root open onOpenChange={close}>
-      <Popover.Anchor className="pointer-events-none" style={place(box)} />
+      <Popover.Anchor className="pointer-events-none" style={rectStyle(box)} />
       <Popover.Portal>
         <Popover.Content
           role="toolbar"
@@ -54,7 +61,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
                 type="button"
                 onClick={() => {
                   controller.select(null);
-                  void actAlone(controller, action);
+                  void applyClick(controller, action);
                 }}
               >
                 {action.do === 'delayMessage' ? words.delay(tickMs(action.byUs / US_PER_MS)) : words.drop}
@@ -77,7 +84,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
               data-quiet=""
               onClick={() => {
                 close();
-                returnToFlight(controller, message.seq);
+                seekToMessageFlight(controller, message.seq);
                 showTool(controller, 'inspector');
               }}
             >
@@ -90,7 +97,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
             data-quiet=""
             aria-label={say.palette.nextMessage}
             title="]"
-            onClick={() => openArrowBeside(controller, 1)}
+            onClick={() => openAdjacentArrow(controller, 1)}
           >
             <ChevronRight size={15} aria-hidden="true" />
           </button>

@@ -3,13 +3,13 @@ import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { openArrow } from '../state/messages.ts';
 import { say } from '../strings/index.ts';
-import { late } from '../widgets/late.ts';
-import { place } from './spot.tsx';
+import { lazyWithPrefetch } from '../widgets/late.ts';
+import { rectStyle } from './spot.tsx';
 
-const ArrowCard = late(async () => (await import('./arrow-card.tsx')).ArrowCard);
+const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')).ArrowCard);
 
 /** A button on each arrow of the paused stage. */
-export function ArrowSpots() {
+export function ArrowButtons() {
   const { controller } = usePage();
   const { arrows, open, selection } = useUi((state) => ({
     arrows: state.arrows,
@@ -28,7 +28,7 @@ export function ArrowSpots() {
           className="stage-arrow"
           data-ref={ref}
           data-spot=""
-          style={place(box)}
+          style={rectStyle(box)}
           tabIndex={-1}
           aria-label={name}
           aria-pressed={isOpen}

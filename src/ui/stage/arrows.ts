@@ -2,13 +2,13 @@ import type { FlightRow, Frame } from '../../model/frame.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
-import { Exchanges, kindOf, lifeOf } from '../state/exchanges.ts';
+import { MessageExchanges, messageKindOf, arrowDurationUs } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
 import type { PaintContext } from './scene.ts';
 
 /** Chooses the message arrows to draw in each frame: slowed down at normal playback speed, and at their true positions in slow motion. */
 export class Arrows {
-  private readonly exchanges = new Exchanges();
+  private readonly exchanges = new MessageExchanges();
   private readonly flights = new TrueFlights();
   /** True once the current period of slow motion has shown a message. */
   private hasFlown = false;
@@ -22,7 +22,7 @@ export class Arrows {
     rate,
   }: Pick<PaintContext, 'state' | 'frame' | 'now' | 'rate'>): readonly Arrow[] {
     const { delivered, reducedMotion } = state;
-    const lifeUs = lifeOf(rate, reducedMotion);
+    const lifeUs = arrowDurationUs(rate, reducedMotion);
     if (now < this.votesSeenUntil) [this.hasFlown, this.votesSeenUntil] = [false, -1];
     if (rate < SLOW_MOTION_RATE) {
       const flying = this.flights.update(frame.flights, delivered, now, 3 * lifeUs, 0);
@@ -30,11 +30,13 @@ export class Arrows {
       // When slow motion begins, the slowed-down arrows freeze with everything else, until the first message at its true position replaces
       // them.
       const isFrozen = !this.hasFlown && state.rate >= SLOW_MOTION_RATE;
-      return isFrozen ? this.exchanges.update(delivered, now, lifeOf(state.rate, reducedMotion)) : flying;
+      return isFrozen
+        ? this.exchanges.update(delivered, now, arrowDurationUs(state.rate, reducedMotion))
+        : flying;
     }
     this.hasFlown = false;
     const unseen = delivered.filter(
-      ({ label, sentAt }) => sentAt > this.votesSeenUntil || kindOf(label) !== 'vote',
+      ({ label, sentAt }) => sentAt > this.votesSeenUntil || messageKindOf(label) !== 'vote',
     );
     return [
       ...this.exchanges.update(unseen, now, lifeUs).filter((arrow) => !isDecided(arrow, frame)),
@@ -49,7 +51,7 @@ export class Arrows {
  */
 function isDecided({ label, region }: Arrow, { rounds }: Frame): boolean {
   return (
-    kindOf(label) === 'vote' &&
+    messageKindOf(label) === 'vote' &&
     rounds.some((round) => round.region === region && round.what === 'vote' && round.ended?.isWon === true)
   );
 }
@@ -60,7 +62,7 @@ class TrueFlights {
   private readonly seen = new Map<string, RaftMessageRow>();
   private lastAt = -Infinity;
 
-  /** Messages that fly for less than `shortestUs` are left to {@link Exchanges}. */
+  /** Messages that fly for less than `shortestUs` are left to {@link MessageExchanges}. */
   update(
     flights: readonly FlightRow[],
     delivered: readonly RaftMessageRow[],

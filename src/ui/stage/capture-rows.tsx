@@ -4,8 +4,8 @@ import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { isCheckpointRefuted } from '../../model/refuted.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { cutOf } from '../base/cut-zones.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
@@ -13,13 +13,13 @@ import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { gapWords, LaneGaps } from './lane-gaps.tsx';
-import { extentOf } from './scene.ts';
+import { gapLabels, LaneGaps } from './lane-gaps.tsx';
+import { spanExtentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { place, Spot } from './spot.tsx';
+import { rectStyle, StageButton } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
-import { Mend } from './zone-rows.tsx';
+import { InlineRepairButton } from './zone-rows.tsx';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: RowProps) {
@@ -57,15 +57,15 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
   const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
   const zone = zoneInSentence(frame, capture.az);
-  const isCutOff = cutOf(frame.faults, capture.az) !== undefined;
+  const isCutOff = zoneCutFault(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
   const remedy = health === 'down' ? 'restart' : 'resume';
   const office = owner ? words.owner : '';
   const role = health === 'up' ? office : words.health[health];
   return (
     <>
-      <div className="stage-lane" style={place(lane)} />
-      <Spot
+      <div className="stage-lane" style={rectStyle(lane)} />
+      <StageButton
         target={ref}
         name={role === '' ? name : `${name}, ${role}`}
         className="stage-capture"
@@ -82,13 +82,13 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
             {name}
           </span>
         )}
-      </Spot>
+      </StageButton>
       {health === 'up' && !layout.isCompact && lane.h >= 16 && (
         <small
           className="stage-label"
           data-plain=""
           data-lit={isCutOff || undefined}
-          style={place({ ...lane, x: tag.x, w: lane.x - tag.x })}
+          style={rectStyle({ ...lane, x: tag.x, w: lane.x - tag.x })}
         >
           <span className="truncate">
             {isCutOff ? words.cutOff : zoneAndOffice(zone, office, lane.x - tag.x, layout.unit)}
@@ -97,7 +97,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
       )}
       {spans.map((own, i) => {
         const { span, how, gaps } = own;
-        const [from, to] = extentOf(span, props);
+        const [from, to] = spanExtentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
         const choices = [
@@ -108,13 +108,13 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
           (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
         );
         const box = rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad);
-        const hasWords = lane.h >= 16 && carriedIn(props, own).length === 0;
+        const hasWords = lane.h >= 16 && followedRowsInSpan(props, own).length === 0;
         return (
           <Fragment key={span.span}>
-            <Spot
+            <StageButton
               target={ref}
               name={`${name}: ${words.span[how](range)}`}
-              description={gaps[0] && gapWords(gaps[0])[0]}
+              description={gaps[0] && gapLabels(gaps[0])[0]}
               className="stage-span"
               hasActions
               state={how}
@@ -123,7 +123,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
               box={box}
             >
               {hasWords && gaps.length === 0 && text}
-            </Spot>
+            </StageButton>
             {gaps.length > 0 && (
               <LaneGaps gaps={gaps} box={box} hasWords={hasWords} axis={props.axis} layout={layout} />
             )}
@@ -131,7 +131,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
         );
       })}
       {canMend && lane.h >= 16 && (
-        <Mend
+        <InlineRepairButton
           frame={frame}
           words={words[remedy]}
           name={say.story.mend(words[remedy], say.story.process(process))}
@@ -196,9 +196,9 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
 }
 
 /** Returns the followed transaction's rows in a span. The rows replace the span's label, unless the label reports trouble. */
-export function carriedIn(props: RowProps, { span, how }: ReturnType<typeof spansOf>[number]) {
+export function followedRowsInSpan(props: RowProps, { span, how }: ReturnType<typeof spansOf>[number]) {
   if (props.txns === undefined || how !== 'copies') return [];
-  const [from, to] = extentOf(span, props);
+  const [from, to] = spanExtentOf(span, props);
   return props.txns.carried.filter(({ x }) => x >= from && x < to);
 }
 
@@ -222,11 +222,11 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   return (
     <>
       {!layout.isCompact && (
-        <div className="stage-label" style={place({ ...box, x: 0, w: box.x })}>
+        <div className="stage-label" style={rectStyle({ ...box, x: 0, w: box.x })}>
           <b className="truncate">{name}</b>
         </div>
       )}
-      <Spot
+      <StageButton
         target={ref}
         name={`${name}: ${figure}`}
         className="stage-target"
@@ -251,12 +251,12 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
               meaning}
           </span>
         )}
-      </Spot>
+      </StageButton>
       {tabs.length > 0 && (
         <fieldset
           className="switch stage-tabs"
           aria-label={words.changefeeds}
-          style={place({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
+          style={rectStyle({ ...box, x: box.x + box.w - tabsW, w: tabsW })}
         >
           {tabs.map(({ id }) => (
             <button
@@ -302,7 +302,7 @@ function lagWords({
   }
   const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
   if (delivery.cause !== null)
-    return [words.behind(lagUs), overtaken + words.waitsFor(tellOnStage(delivery.cause.says, frame))];
+    return [words.behind(lagUs), overtaken + words.waitsFor(describeCause(delivery.cause.says, frame))];
   if (isStarting(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   if (isCheckpointRefuted(frame.outcome, delivery))

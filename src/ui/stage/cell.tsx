@@ -5,12 +5,12 @@ import { rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Column } from './key-axis.ts';
 import { gutterOf } from './layout.ts';
-import type { Line } from './layout.ts';
+import type { StoreLine } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
-import { Spot } from './spot.tsx';
+import { StageButton } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
-import { InCell, spokenMark } from '../causes/cell-mark.tsx';
+import { CellMarkView, describeMark } from '../causes/cell-mark.tsx';
 import { cellMarkOf } from '../causes/cells.ts';
 import type { Lock } from '../causes/cells.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -21,7 +21,7 @@ export const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + wr
 const DETAIL_PX = 106;
 
 interface CellProps extends RowProps {
-  readonly line: Line;
+  readonly line: StoreLine;
   readonly column: Column;
   /** The cell's horizontal extent: its column, unless the store has other key bounds for the Region than the leader has. */
   readonly extent: Pick<Rect, 'x' | 'w'>;
@@ -60,7 +60,7 @@ export function Cell(props: CellProps) {
     state !== 'down' &&
     box.h >= 15 &&
     wordsOf(props, hasHeat ? withRole(props, words, free.w) : words, free.w);
-  const inner = mark === null ? plain : <InCell mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
+  const inner = mark === null ? plain : <CellMarkView mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
   const content =
     taken === undefined ? (
       inner
@@ -70,10 +70,10 @@ export function Cell(props: CellProps) {
       </div>
     );
   return (
-    <Spot
+    <StageButton
       target={ref}
       name={`Region ${peer.region}, ${say.map.storeName(peer.store)}, ${spokenRole(state, words)}`}
-      description={mark === null ? undefined : spokenMark(mark)}
+      description={mark === null ? undefined : describeMark(mark)}
       className="stage-cell"
       state={state}
       isLit={isLit || peer.own !== undefined}
@@ -89,7 +89,7 @@ export function Cell(props: CellProps) {
       ) : (
         content
       )}
-    </Spot>
+    </StageButton>
   );
 }
 

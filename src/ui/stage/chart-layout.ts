@@ -1,6 +1,6 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { Parts, Present, Room, StageLayout } from './layout.ts';
+import type { StageParts, KeyRowsLayout, LayoutSpace, StageLayout } from './layout.ts';
 
 /** Lays out the chart's plots and its table, beside the stage or below it. */
 
@@ -24,29 +24,29 @@ export function widthBesideChart(w: number): number {
 }
 
 /** The share of the height for a chart below the stage. */
-export function chartShareBelow({ hasBoard, hidesCluster }: Parts): number {
+export function chartShareBelow({ hasBoard, hidesCluster }: StageParts): number {
   if (hasBoard === true) return 0.3;
   return hidesCluster === true ? 0.5 : 0.25;
 }
 
-export function layoutChart(room: Room, present: Present, parts: Parts): ChartLayout {
+export function layoutChart(room: LayoutSpace, present: KeyRowsLayout, parts: StageParts): ChartLayout {
   if (parts.only === 'latency')
     return chartBeside(
       { ...room, stageW: 0 },
       { ...present, rows: { ...present.rows, tide: null } },
       { ...parts, chart: 'latency' },
     );
-  const charted: Parts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
+  const charted: StageParts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
   return room.isStacked || parts.only !== null
     ? chartBelow(room, charted)
     : chartBeside(room, present, charted);
 }
 
-export function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
+export function hasTide({ hasChangefeed, showsReads = false }: StageParts): boolean {
   return hasChangefeed || showsReads;
 }
 
-export function leastTableHeight({ hasRange = false, hasTable = false }: Parts): number {
+export function leastTableHeight({ hasRange = false, hasTable = false }: StageParts): number {
   if (hasRange) return RANGE_TABLE_PX;
   return hasTable ? TABLE_LEAST_PX : 0;
 }
@@ -58,12 +58,12 @@ export function withRangeBelow<S>(layout: StageLayout<S>, width: number): StageL
   return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
 }
 
-function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
+function chartBelow({ w, h, chartH }: LayoutSpace, parts: StageParts): ChartLayout {
   const area = rect(46, h - chartH, w - 46, chartH);
   return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
 }
 
-function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
+function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StageParts): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
@@ -90,7 +90,7 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
  * Divides the chart's area into latency, timeline and, with a resolved-ts view (tide), lag; or into a design's metric, timeline and
  * latency. Without `fixedH` the upper plot is a little higher than the lower.
  */
-function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
+function plotsIn(area: Rect, trackH: number, parts: StageParts, fixedH: number | null) {
   const { chart = 'latency' } = parts;
   const plotsH = area.h - trackH;
   const share = {

@@ -1,4 +1,4 @@
-import { FAR_US, roundTripUs } from '../../scenario/document/distances.ts';
+import { CROSS_CITY_MIN_US, roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import type { StageLayout } from './layout.ts';
@@ -12,5 +12,7 @@ export function distanceTagOf(
   const { distances, clientAz } = scenario.cluster;
   const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
   // On a compact stage the zones' names fill their column, so the tag is placed between the rows of cells.
-  return us < FAR_US ? null : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };
+  return us < CROSS_CITY_MIN_US
+    ? null
+    : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };
 }

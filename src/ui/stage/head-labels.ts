@@ -7,7 +7,7 @@ export interface HeadLabel {
 }
 
 /** How far each label moves sideways so that none overlap; null for one that is left out. Earlier labels have priority. */
-export function shiftsOf(labels: readonly HeadLabel[]): (number | null)[] {
+export function labelShiftsOf(labels: readonly HeadLabel[]): (number | null)[] {
   const placed: { x: number; w: number }[] = [];
   return labels.map(({ x, w, isNamed }) => {
     const isFree = (by: number) => placed.every((other) => Math.abs(x + by - other.x) >= (w + other.w) / 2);

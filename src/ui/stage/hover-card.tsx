@@ -3,9 +3,9 @@ import { useEffect, useRef, useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { clamp } from '../base/geometry.ts';
-import { asLine } from '../base/server-name.ts';
-import { describe } from '../state/describe.ts';
-import { refUnder, useListeners } from '../widgets/listeners.ts';
+import { asDisplayLine } from '../base/server-name.ts';
+import { describeEntity } from '../state/describe.ts';
+import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 /** The pointer must rest this long before the hover card appears. */
@@ -26,7 +26,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
     pointerover: (event) => {
       forget();
       const { target, pointerType, buttons } = event;
-      const ref = refUnder(event);
+      const ref = entityRefOfEvent(event);
       if (ref === null || pointerType !== 'mouse' || buttons !== 0 || !(target instanceof Element)) return;
       const box = (target.closest('[data-ref]') ?? target).getBoundingClientRect();
       timer.current = window.setTimeout(() => setHovered({ ref, box }), RESTS_MS);
@@ -34,7 +34,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
     pointerleave: forget,
     pointerdown: forget,
   });
-  const words = hovered === null ? null : describe(frame, hovered.ref);
+  const words = hovered === null ? null : describeEntity(frame, hovered.ref);
   if (hovered === null || words === null || words.lines.length === 0) return null;
   const { left, bottom } = hovered.box;
   return (
@@ -44,7 +44,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
       className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
     >
-      <div className="text-xs font-semibold">{asLine(withIds(words.name))}</div>
+      <div className="text-xs font-semibold">{asDisplayLine(withIds(words.name))}</div>
       {words.lines.map((line) => (
         <div key={line} className="num text-2xs text-ink-2">
           {line}

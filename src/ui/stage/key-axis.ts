@@ -4,7 +4,7 @@ import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { parseRecordKey, recordKey } from '../../model/record-key.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
-import { lastAtOrBelow } from '../../base/bisect.ts';
+import { lastIndexWhere } from '../../base/bisect.ts';
 
 /** The narrowest clickable column, in pixels. With less room, neighbouring Regions are grouped into bins. */
 const COLUMN_MIN = 9;
@@ -66,12 +66,12 @@ export function keyAxisOf(
   const first = ['', ...history.firstKeys];
   const anchors: Anchor[] = first.map((key, i) => ({ key, share: i / first.length }));
   for (const key of [...history.splitKeys, ...regions.map(({ startKey }) => startKey)]) {
-    const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
+    const i = lastIndexWhere(anchors, (anchor) => anchor.key <= key);
     if (anchors[i]?.key === key) continue;
     anchors.splice(i + 1, 0, { key, share: ((anchors[i]?.share ?? 0) + (anchors[i + 1]?.share ?? 1)) / 2 });
   }
   const shareOf = (key: string): number => {
-    const i = lastAtOrBelow(anchors, (anchor) => anchor.key <= key);
+    const i = lastIndexWhere(anchors, (anchor) => anchor.key <= key);
     const [low, high] = [anchors[i], anchors[i + 1]];
     const from = low?.share ?? 0;
     return (
@@ -93,7 +93,7 @@ export function keyAxisOf(
   const xOf = (key: string): number => {
     const i = Math.max(
       0,
-      lastAtOrBelow(columns, ({ startKey }) => startKey <= key),
+      lastIndexWhere(columns, ({ startKey }) => startKey <= key),
     );
     const [column, from = 0, to = 1] = [columns[i], edges[i], edges[i + 1]];
     return column === undefined
@@ -150,7 +150,7 @@ function withOpened(columns: Column[], opened: RegionId, x: number, w: number): 
 }
 
 /** The part of a column that its cells take. */
-export function cellsOf({ x, w, cellW = w }: Column): { readonly x: number; readonly w: number } {
+export function cellExtentOf({ x, w, cellW = w }: Column): { readonly x: number; readonly w: number } {
   return { x, w: cellW };
 }
 

@@ -3,7 +3,7 @@ import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import type { Scene } from './scene.ts';
-import { place } from './spot.tsx';
+import { rectStyle } from './spot.tsx';
 
 /**
  * The narrowest visible piece of a span, in pixels. So when Regions are binned, one subscription gap also covers its neighbours, as one
@@ -19,7 +19,7 @@ interface Piece {
 }
 
 /** Cuts the span between `left` and `right` at its gaps. */
-export function piecesOf(
+export function spanSegmentsOf(
   gaps: readonly SubscriptionGap[],
   [left, right]: readonly [number, number],
   axis: Scene['axis'],
@@ -47,7 +47,7 @@ function isAlike({ state, error }: SubscriptionGap, other: SubscriptionGap | nul
 }
 
 /** Returns the alternative labels for a segment of a span, from the longest to the shortest. */
-export function gapWords(gap: SubscriptionGap | null): readonly string[] {
+export function gapLabels(gap: SubscriptionGap | null): readonly string[] {
   const words = say.causes.subscription;
   if (gap === null) return [words.live];
   if (gap.state === 'scanning') return words.scanning;
@@ -65,16 +65,16 @@ interface GapsProps extends Pick<Scene, 'axis' | 'layout'> {
 /** An overlay on a span's bar that marks the keys without a subscription. Clicks pass through to the span. */
 export function LaneGaps({ gaps, box, hasWords, axis, layout }: GapsProps) {
   const font = labelFont(12.5, layout.unit, 600);
-  return piecesOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
+  return spanSegmentsOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
     <span
       key={from}
       aria-hidden="true"
       className="stage-piece"
       data-subscription={gap?.state}
       data-parts={`subscription:${gap?.state ?? 'live'}`}
-      style={place({ ...box, x: from, w: to - from })}
+      style={rectStyle({ ...box, x: from, w: to - from })}
     >
-      {hasWords && gapWords(gap).find((each) => textWidth(each, font) + 6 < to - from)}
+      {hasWords && gapLabels(gap).find((each) => textWidth(each, font) + 6 < to - from)}
     </span>
   ));
 }

@@ -1,5 +1,5 @@
 import { clamp, rect } from '../base/geometry.ts';
-import type { ArrowSpot } from '../state/messages.ts';
+import type { ArrowHitArea } from '../state/messages.ts';
 import type { StageLayout } from './layout.ts';
 import type { PaintedArrow } from './paint-messages.ts';
 
@@ -11,7 +11,7 @@ const NAME_PX = 56;
 export function layoutArrows(
   painted: readonly PaintedArrow[],
   { bands, isCrowded }: StageLayout,
-): ArrowSpot[] {
+): ArrowHitArea[] {
   const lines = bands.flatMap((band) => band.lines);
   const gaps = lines.slice(1).map(({ cellY }, i) => {
     const top = (lines[i]?.cellY ?? 0) + (lines[i]?.cellH ?? 0);

@@ -1,9 +1,9 @@
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { Rect } from '../base/geometry.ts';
 import { peersByStore, regionsById } from '../base/lookup.ts';
-import { cellsOf } from './key-axis.ts';
+import { cellExtentOf } from './key-axis.ts';
 import type { Column, KeyAxis } from './key-axis.ts';
-import type { Line } from './layout.ts';
+import type { StoreLine } from './layout.ts';
 
 /** The least width of a cell in pixels, so that a range of a few keys is still visible. */
 const LEAST_PX = 6;
@@ -23,7 +23,7 @@ export interface PlacedCell {
  * Returns the cells of one row. Each replica covers the keys that its own store gives it: one that has not split yet spans both halves, and
  * two that have not merged yet share one column. A row of several stores has one cell for each Region, the leader's if it is among them.
  */
-export function cellsOfLine({ stores }: Line, frame: Frame, axis: KeyAxis): PlacedCell[] {
+export function cellsOfLine({ stores }: StoreLine, frame: Frame, axis: KeyAxis): PlacedCell[] {
   const regions = regionsById(frame.regions);
   const columns = axis.columns.filter(({ isBin }) => !isBin);
 
@@ -42,7 +42,7 @@ export function cellsOfLine({ stores }: Line, frame: Frame, axis: KeyAxis): Plac
 }
 
 function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCell['extent'] {
-  if (own === undefined) return cellsOf(column);
+  if (own === undefined) return cellExtentOf(column);
   const last = axis.columns.at(-1) ?? column;
   const x = axis.xOf(own.startKey);
   const right = own.endKey === '' ? last.x + last.w : axis.xOf(own.endKey);
@@ -51,8 +51,8 @@ function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCel
   );
   if (open === undefined) return { x, w: Math.max(LEAST_PX, right - x) };
   // An open log has the rest of its column, and no cell may reach across it.
-  if (column.x > open.x) return cellsOf(column);
+  if (column.x > open.x) return cellExtentOf(column);
   const squeezed = (at: number) =>
-    Math.min(at, open.x + cellsOf(open).w * Math.min(1, (at - open.x) / open.w));
+    Math.min(at, open.x + cellExtentOf(open).w * Math.min(1, (at - open.x) / open.w));
   return { x: squeezed(x), w: Math.max(LEAST_PX, squeezed(right) - squeezed(x)) };
 }

@@ -2,7 +2,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import type { Band, Line, StageLayout } from './layout.ts';
+import type { ZoneBand, StoreLine, StageLayout } from './layout.ts';
 
 export interface StoreBoxes {
   readonly name: Rect;
@@ -12,7 +12,7 @@ export interface StoreBoxes {
 
 interface LabelBoxes {
   readonly zone: Rect;
-  readonly ofLine: (line: Line<unknown>) => StoreBoxes;
+  readonly ofLine: (line: StoreLine<unknown>) => StoreBoxes;
   /** The box of the hint that explains timestamps, below the first clock; null if it is not shown. */
   readonly hint: Rect | null;
 }
@@ -20,7 +20,7 @@ interface LabelBoxes {
 /** Lays out the labels to the left of a zone's band: the zone's name, and each store's name and clock. */
 export function layoutLabels(
   layout: StageLayout<unknown>,
-  band: Band<unknown>,
+  band: ZoneBand<unknown>,
   isFirst: boolean,
   wantsClock = true,
 ): LabelBoxes {
@@ -42,7 +42,7 @@ export function layoutLabels(
 function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): LabelBoxes {
   const x = zone.x + zone.w;
   const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
-  const ofLine = ({ y, h }: Line<unknown>) => ({
+  const ofLine = ({ y, h }: StoreLine<unknown>) => ({
     name: rect(x, y, nameW, h),
     clock: !isCompact && h >= 11 ? rect(x + nameW, y, header.x - x - nameW - 6, h) : null,
   });
@@ -52,7 +52,7 @@ function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): 
 /** Lays out the labels of a zone with one store: the zone's and the store's name, and below them the clock if the band is high enough. */
 function single(
   { header, isCompact }: StageLayout<unknown>,
-  { box, isFolded }: Band<unknown>,
+  { box, isFolded }: ZoneBand<unknown>,
   centred: Rect,
   isFirst: boolean,
   wantsClock: boolean,

@@ -2,9 +2,9 @@ import type { ProcessId } from '../../model/ids.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { namedNote, type Note } from '../causes/notes.ts';
+import { noteTextWithEnds, type Note } from '../causes/notes.ts';
 import type { KeyAxis } from './key-axis.ts';
-import type { Line, StageLayout } from './layout.ts';
+import type { StoreLine, StageLayout } from './layout.ts';
 
 /** The least height of a note's pill. In a lower strip only the note's icon is shown. */
 const PILL_LEAST_PX = 14;
@@ -20,16 +20,16 @@ export interface PlacedNote {
    * The line of a network link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in
    * each strip.
    */
-  readonly link: Link | null;
+  readonly link: NoteLink | null;
 }
 
-export interface Link {
+export interface NoteLink {
   readonly pieces: readonly Rect[];
   readonly way: 'up' | 'down' | 'both';
 }
 
 /** The strip for the notes of a process other than a store, and the labels in it (`taken`) that notes must not cover. */
-export interface Lane {
+export interface NoteLane {
   readonly process: ProcessId;
   readonly strip: Rect;
   readonly taken: readonly Rect[];
@@ -46,7 +46,7 @@ export function layoutNotes(
   axis: KeyAxis,
   nameOf: (end: ProcessId) => string,
   taken: readonly Rect[] = [],
-  lanes: readonly Lane[] = [],
+  lanes: readonly NoteLane[] = [],
 ): PlacedNote[] {
   const room: Room = { layout, axis, taken: [...taken, ...lanes.flatMap((lane) => lane.taken)] };
   const spanOf = ({ ends }: Note) => {
@@ -57,7 +57,7 @@ export function layoutNotes(
   return notes
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
-      const named = namedNote(note, nameOf);
+      const named = noteTextWithEnds(note, nameOf);
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
       );
@@ -104,7 +104,7 @@ function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
   return { ...placed, link };
 }
 
-function inLane(room: Room, note: Note, named: string, lane: Lane | undefined): PlacedNote | null {
+function inLane(room: Room, note: Note, named: string, lane: NoteLane | undefined): PlacedNote | null {
   if (lane === undefined) return null;
   const isOwn = note.ends.every((end) => end === lane.process);
   return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
@@ -114,7 +114,7 @@ function inLane(room: Room, note: Note, named: string, lane: Lane | undefined): 
  * Places just the icon of a note whose text fits nowhere. An icon names no process, so it goes in its process's lane, over a span if
  * nothing is free.
  */
-function iconOf(room: Room, note: Note, lane: Lane | undefined): PlacedNote | null {
+function iconOf(room: Room, note: Note, lane: NoteLane | undefined): PlacedNote | null {
   if (lane === undefined) return put(room, note, '', spareStrip(room.layout), 0);
   const { strip } = lane;
   const free = put(room, note, '', strip, strip.x);
@@ -142,14 +142,20 @@ function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x:
   return { note, box, words, link: null };
 }
 
-function lineOf({ bands }: StageLayout, end: ProcessId): Line | undefined {
+function lineOf({ bands }: StageLayout, end: ProcessId): StoreLine | undefined {
   return (
     bands.find(({ zone }) => end === `az:${zone.id}`)?.lines[0] ??
     bands.flatMap((band) => band.lines).find(({ stores }) => stores.some(({ process }) => process === end))
   );
 }
 
-function linkOf(lines: readonly Line[], from: Line, to: Line, x: number, isOneWay: boolean): Link {
+function linkOf(
+  lines: readonly StoreLine[],
+  from: StoreLine,
+  to: StoreLine,
+  x: number,
+  isOneWay: boolean,
+): NoteLink {
   const [a, b] = [lines.indexOf(from), lines.indexOf(to)];
   const passed = lines.slice(Math.min(a, b), Math.max(a, b) + 1);
   const pieces = passed.slice(1).map(({ cellY }, i) => {
@@ -160,7 +166,12 @@ function linkOf(lines: readonly Line[], from: Line, to: Line, x: number, isOneWa
   return { pieces, way: isOneWay ? way : 'both' };
 }
 
-function stripBelow({ header }: StageLayout, line: Line, next: Line | undefined, mostH: number): Rect {
+function stripBelow(
+  { header }: StageLayout,
+  line: StoreLine,
+  next: StoreLine | undefined,
+  mostH: number,
+): Rect {
   const top = line.cellY + line.cellH;
   return rect(header.x + 2, top, header.w - 4, Math.min(mostH, (next?.cellY ?? line.y + line.h) - top));
 }

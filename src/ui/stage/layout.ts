@@ -26,7 +26,7 @@ const PHONE_BOARD_PX = 600;
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
 
 /** What the stage has to show besides Regions and stores. */
-export interface Parts {
+export interface StageParts {
   readonly hasChangefeed: boolean;
   readonly captures: number;
   readonly hasPd: boolean;
@@ -78,7 +78,7 @@ interface Placed {
 }
 
 /** A row of the stage: one store, or all stores of a collapsed zone. */
-export interface Line<S = StoreRow> {
+export interface StoreLine<S = StoreRow> {
   readonly stores: readonly S[];
   readonly y: number;
   readonly h: number;
@@ -87,10 +87,10 @@ export interface Line<S = StoreRow> {
   readonly cellH: number;
 }
 
-export interface Band<S = StoreRow> {
+export interface ZoneBand<S = StoreRow> {
   readonly zone: ZoneRow;
   readonly box: Rect;
-  readonly lines: readonly Line<S>[];
+  readonly lines: readonly StoreLine<S>[];
   readonly isFolded: boolean;
   /** The height of the zone's lane of readers, below its stores; 0 without readers. */
   readonly readersH: number;
@@ -115,7 +115,7 @@ export interface StageLayout<S = StoreRow> {
   readonly client: Rect;
   readonly pd: Rect | null;
   readonly header: Rect;
-  readonly bands: readonly Band<S>[];
+  readonly bands: readonly ZoneBand<S>[];
   readonly showsReads: boolean;
   /** The row that shows the time and cost of each reader's reads; null if there is no room. */
   readonly readCosts: Rect | null;
@@ -147,7 +147,7 @@ export interface StageLayout<S = StoreRow> {
 }
 
 /** The available space and the scale from which both sides of the stage are laid out. */
-export interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
+export interface LayoutSpace extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
   /** The width of the stage's left side, without a chart beside it. */
   readonly stageW: number;
   /** The height that a chart below the stage takes from it; 0 for a chart beside it. */
@@ -166,7 +166,7 @@ export function layoutStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: Parts,
+  parts: StageParts,
 ): StageLayout<S> {
   const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
   return parts.hasRange === true && layout.hasChart && layout.isStacked
@@ -179,7 +179,7 @@ function fitStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: Parts,
+  parts: StageParts,
 ): StageLayout<S> {
   const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
@@ -204,7 +204,7 @@ function fitStage<S extends Placed>(
 }
 
 /** Returns the stage's scale factor. A picture shown alone is scaled to its own size, if that gives more than the page's factor. */
-function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: Parts): number {
+function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: StageParts): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
 
@@ -224,7 +224,7 @@ function layoutBoard<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: Parts,
+  parts: StageParts,
 ): StageLayout<S> {
   const leastH =
     parts.shrinks === true && parts.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
@@ -256,8 +256,8 @@ function layoutBoard<S extends Placed>(
  * Returns ever smaller sets of parts to try: without the chart below the stage, then without the sink's rows, then without the resolved-ts
  * view (tide). The zones and the story's picture stay.
  */
-function fewerParts(parts: Parts, isPhone: boolean): readonly Parts[] {
-  const withoutChart: Parts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
+function fewerParts(parts: StageParts, isPhone: boolean): readonly StageParts[] {
+  const withoutChart: StageParts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
   const withoutSink = { ...withoutChart, hidesSink: true };
   const isAboutTide = parts.only === 'tide' || parts.only === 'latency';
   return [withoutChart, withoutSink, { ...withoutSink, hasChangefeed: isAboutTide && parts.hasChangefeed }];
@@ -268,7 +268,7 @@ function layoutParts<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: Parts,
+  parts: StageParts,
 ): StageLayout<S> {
   const { w } = size;
   const { only } = parts;
@@ -298,7 +298,7 @@ function layoutParts<S extends Placed>(
           leastChartH - 10,
           h - leastHeight(unsized, groups, parts) - 10,
         );
-  const room: Room = { ...unsized, h, chartH };
+  const room: LayoutSpace = { ...unsized, h, chartH };
   const present = layoutPresent(room, groups, parts);
   const shown = {
     hasPresent: only !== 'latency' && parts.isLost !== true,
@@ -316,17 +316,17 @@ function layoutParts<S extends Placed>(
   };
 }
 
-function hasSink({ hasChangefeed, hidesSink = false }: Parts): boolean {
+function hasSink({ hasChangefeed, hidesSink = false }: StageParts): boolean {
   return hasChangefeed && !hidesSink;
 }
 
 /** Returns the height of a zone's lane of readers: room for their pills, and above those for the start of a read's path. */
-function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number {
+function readersHeight({ px }: Pick<LayoutSpace, 'px'>, { hasReaders }: Group): number {
   return hasReaders ? px(62, 44) : 0;
 }
 
 /** The heights of the rows that do not grow with the stage. */
-function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: Parts) {
+function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, parts: StageParts) {
   const { hasSubject, hasSwitch, captures, only } = parts;
   const laneH =
     parts.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
@@ -351,7 +351,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   };
 }
 
-function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost }: Parts) {
+function topHeights(px: LayoutSpace['px'], { hidesCluster, hidesRegions, hasPd, isLost }: StageParts) {
   const clientH = hidesCluster === true ? 0 : px(28, 22);
   const headerH = hidesRegions === true ? 0 : px(32, 22);
   return { clientH, headerH, top: isLost === true ? -2 : clientH * (hasPd ? 2 : 1) + headerH };
@@ -359,16 +359,20 @@ function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost 
 
 /** Returns the least total height of the zones, at which no row is lower than its text. */
 function leastZonesHeight(
-  room: Pick<Room, 'isCrowded' | 'px'>,
+  room: Pick<LayoutSpace, 'isCrowded' | 'px'>,
   groups: readonly Group[],
-  { hasSubject, isTight = false }: Parts,
+  { hasSubject, isTight = false }: StageParts,
 ): number {
   const loneH = hasSubject || isTight ? 22 : 31;
   const storesH = ({ lines }: Group) => (room.isCrowded ? Math.max(1.4, lines.length) * 14 + 7 : loneH + 3);
   return groups.reduce((sum, group) => sum + storesH(group) + readersHeight(room, group), 0);
 }
 
-function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[], parts: Parts): number {
+function leastHeight(
+  room: Omit<LayoutSpace, 'h' | 'chartH'>,
+  groups: readonly Group[],
+  parts: StageParts,
+): number {
   const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
   const sharedH = parts.hasSubject
     ? SUBJECT_LEAST_PX[parts.isTight === true ? 'tight' : 'usual']
@@ -382,15 +386,15 @@ function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[],
  * Returns the least height of the resolved-ts view (tide). A safe ts adds a second level and the line of stale reads, and locks need room
  * above the level.
  */
-function leastTideHeight({ showsReads = false, hasLocks = false }: Parts): number {
+function leastTideHeight({ showsReads = false, hasLocks = false }: StageParts): number {
   if (showsReads) return 2 * TIDE_LEAST_PX;
   return hasLocks ? 1.5 * TIDE_LEAST_PX : TIDE_LEAST_PX;
 }
 
-export type Present = ReturnType<typeof layoutPresent<unknown>>;
+export type KeyRowsLayout = ReturnType<typeof layoutPresent<unknown>>;
 
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
-function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
+function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts: StageParts) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, headerH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } =
     fixedHeights(room, parts);
@@ -441,13 +445,16 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
   return { rows, zonesH: zonesH + costsH + ledgerH + stripH, footH, gap };
 }
 
-function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject, hasLocks = false }: Parts): number {
+function labelWidth(
+  { isCompact, isCrowded, px }: LayoutSpace,
+  { hasSubject, hasLocks = false }: StageParts,
+): number {
   if (isCompact) return isCrowded || hasSubject || hasLocks ? px(96, 96) : px(80, 80);
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 
 /** Returns the height of the zones: a share of the free height, and no more than the rows of stores can use. */
-function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: number): number {
+function zonesHeight(room: LayoutSpace, groups: readonly Group[], parts: StageParts, free: number): number {
   const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
   if (parts.hasSubject)
@@ -476,7 +483,7 @@ interface Group<S = unknown> {
 function groupsOf<S extends Placed>(
   zones: readonly ZoneRow[],
   upstream: readonly S[],
-  { openZone, readerZones = [] }: Parts,
+  { openZone, readerZones = [] }: StageParts,
 ): readonly Group<S>[] {
   return zones
     .filter(({ id }) => upstream.some(({ az }) => az === id) || readerZones.includes(id))
@@ -489,12 +496,12 @@ function groupsOf<S extends Placed>(
 }
 
 function bandsOf<S>(
-  room: Room,
+  room: LayoutSpace,
   groups: readonly Group<S>[],
   area: Rect,
   cellMax: number,
   cellLeast: number,
-): Band<S>[] {
+): ZoneBand<S>[] {
   const gap = room.px(4, 3);
   const lanes = groups.map((group) => readersHeight(room, group));
   // A zone of one row gets a little more than a row's share, for its name.
@@ -525,7 +532,7 @@ function bandsOf<S>(
 }
 
 /** How far above a chart beside the stage its title is centred: on the line of the Regions' names, even where those are hidden. */
-export function titleRiseOf({ unit }: StageLayout): number {
+export function chartTitleOffset({ unit }: StageLayout): number {
   return Math.round(Math.max(22, 32 * unit)) / 2;
 }
 

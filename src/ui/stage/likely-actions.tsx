@@ -1,7 +1,7 @@
 import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { useJudged } from '../actions/judge.ts';
+import { useCheckedOffers } from '../actions/judge.ts';
 import { takeOffer } from '../actions/take-offer.ts';
 import { allVerbsIn, clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
 import { isZone, refTo, regionOf } from '../base/refs.ts';
@@ -9,10 +9,10 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
-import { likelyOffers } from '../offers/likely.ts';
+import { commonOffers } from '../offers/likely.ts';
 import { isReady } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
-import { actAlone } from '../state/act-alone.ts';
+import { applyClick } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { showTool, showView } from '../state/tools.ts';
@@ -35,10 +35,12 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   const page = usePage();
   const { controller, store } = page;
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
-  const judged = useJudged(useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]));
+  const judged = useCheckedOffers(
+    useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]),
+  );
   // The buttons depend on the engine's verdicts on which actions are possible, so render nothing until those arrive.
   if (frame === null || judged === null) return null;
-  const offers = likelyOffers(frame, judged);
+  const offers = commonOffers(frame, judged);
   const verbs = verbsAbout(target, store.getState());
   const splitAt = judged.find((offer) => !isReady(offer) && offer.action.do === 'splitRegion');
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
@@ -86,7 +88,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
               key={label}
               type="button"
               title={words}
-              onClick={closing(() => actAlone(controller, action))}
+              onClick={closing(() => applyClick(controller, action))}
             >
               {label}
             </button>

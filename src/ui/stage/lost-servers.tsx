@@ -4,7 +4,7 @@ import { storeIdOf } from '../base/server-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
-import { place, Spot, type RowProps } from './spot.tsx';
+import { rectStyle, StageButton, type RowProps } from './spot.tsx';
 
 /** The width kept free for the view switch at the end of the row. */
 const SWITCH_PX = 190;
@@ -20,14 +20,14 @@ export function LostServers({ box, ...props }: RowProps & { box: Rect }) {
   const w = (right - left - 4) / servers.length;
   return (
     <>
-      <div className="stage-band" style={place({ ...box, w: right })} />
-      <div className="stage-label stage-lost" style={place({ ...box, w: left })}>
+      <div className="stage-band" style={rectStyle({ ...box, w: right })} />
+      <div className="stage-label stage-lost" style={rectStyle({ ...box, w: left })}>
         <b>{say.histories.lost}</b>
       </div>
       {servers.map(({ id, kind }, i) => {
         const name = say.story.process(id);
         return (
-          <Spot
+          <StageButton
             key={id}
             target={kind === 'store' ? refTo.store(storeIdOf(id)) : refTo.process(id)}
             name={`${name}, ${say.story.stage.health.down}`}
@@ -38,7 +38,7 @@ export function LostServers({ box, ...props }: RowProps & { box: Rect }) {
             box={rect(left + i * w, box.y + 3, w - 4, box.h - 6)}
           >
             {textWidth(name, labelFont(13.5, layout.unit)) + 10 < w && name}
-          </Spot>
+          </StageButton>
         );
       })}
       <CaptureRows {...props} />

@@ -1,10 +1,10 @@
 import { rect } from '../base/geometry.ts';
-import { sheetOf } from '../base/sheet.ts';
+import { drawingAreaOf } from '../base/sheet.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { spansOf } from './capture-rows.tsx';
-import { piecesOf } from './lane-gaps.tsx';
-import type { Lane } from './layout-notes.ts';
-import { extentOf } from './scene.ts';
+import { spanSegmentsOf } from './lane-gaps.tsx';
+import type { NoteLane } from './layout-notes.ts';
+import { spanExtentOf } from './scene.ts';
 import type { RowProps } from './spot.tsx';
 import { spansAt } from '../subjects/spans.ts';
 
@@ -15,12 +15,12 @@ const GAP_WORDS_PX = 240;
 const MEND_PX = 90;
 
 /** Returns the captures' lanes in which notes may be placed: those below the resolved-ts view (tide), or those of the picture of spans. */
-export function noteLanesOf(props: RowProps): Lane[] {
+export function noteLanesOf(props: RowProps): NoteLane[] {
   const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;
   if (subject === null || shown !== 'picture' || props.subject.is !== 'spans') return belowTide(props);
   const { columns } = spansAt(frame, changefeed);
-  const { lane, cell } = layoutSpans(frame.captures.length, columns.length, sheetOf(subject, true));
+  const { lane, cell } = layoutSpans(frame.captures.length, columns.length, drawingAreaOf(subject, true));
   return frame.captures.map((capture, row) => {
     const { process } = capture;
     const { x, y, w, h } = lane(row);
@@ -32,13 +32,13 @@ export function noteLanesOf(props: RowProps): Lane[] {
   });
 }
 
-function belowTide(props: RowProps): Lane[] {
+function belowTide(props: RowProps): NoteLane[] {
   const { layout, frame } = props;
   return frame.captures.flatMap((capture, i) => {
     const strip = layout.lanes[i];
     if (strip === undefined) return [];
     const pieces = spansOf(props, capture).flatMap(({ span, gaps }) =>
-      piecesOf(gaps, extentOf(span, props), props.axis),
+      spanSegmentsOf(gaps, spanExtentOf(span, props), props.axis),
     );
     const taken = pieces.map(({ from, to, gap }) => {
       const w = Math.min(to - from, (gap === null ? WORDS_PX : GAP_WORDS_PX) * Math.max(1, layout.unit));

@@ -3,15 +3,21 @@ import { useMemo } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
-import { indexesIn, LogEntries, slotsIn, slotsOf, writeWords } from '../causes/log-entries.tsx';
+import {
+  indexesThatFit,
+  LogEntries,
+  totalWidthInSlots,
+  entryWidthInSlots,
+  formatWrite,
+} from '../causes/log-entries.tsx';
 import { say } from '../strings/index.ts';
 import { logAt } from '../subjects/log.ts';
 import type { LogPicture, LogRow } from '../subjects/log.ts';
 import type { OpenLog as Opened } from '../subjects/open-log.ts';
 import type { PeerRow } from '../../model/frame.ts';
-import { cellsOf } from './key-axis.ts';
+import { cellExtentOf } from './key-axis.ts';
 import type { Column } from './key-axis.ts';
-import { place } from './spot.tsx';
+import { rectStyle } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 
 /** A Region's Raft log, to the right of its cells. Above each entry is its index, and a mark if a client was told OK. */
@@ -24,25 +30,25 @@ export function OpenLog({
 }: RowProps & { openLog: Opened; column: Column }) {
   const { region, records } = openLog;
   const log = useMemo(() => logAt(records, region, frame.at, null, frame.peers), [records, region, frame]);
-  const cells = cellsOf(column);
+  const cells = cellExtentOf(column);
   const [x, w] = [cells.x + cells.w + 2, column.w - cells.w - 4];
-  const indexes = indexesIn(log, w, Math.min(110, Math.max(58, w / 4)));
-  const slotW = w / Math.max(1, slotsIn(log, indexes));
+  const indexes = indexesThatFit(log, w, Math.min(110, Math.max(58, w / 4)));
+  const slotW = w / Math.max(1, totalWidthInSlots(log, indexes));
   const words = say.causes.log;
   return (
     <>
       {indexes.map((index, i) => {
         const told = log.told.findLast((each) => each.index === index);
-        const title = told && words.toldAt(writeWords(told), formatMoment(told.at));
+        const title = told && words.toldAt(formatWrite(told), formatMoment(told.at));
         return (
           <span
             key={index}
             className="log-index"
             title={title}
-            style={place({
+            style={rectStyle({
               ...layout.header,
-              x: x + slotsIn(log, indexes.slice(0, i)) * slotW,
-              w: slotsOf(log, index) * slotW,
+              x: x + totalWidthInSlots(log, indexes.slice(0, i)) * slotW,
+              w: entryWidthInSlots(log, index) * slotW,
             })}
           >
             <span className="num">{index}</span>
@@ -63,7 +69,7 @@ export function OpenLog({
             (each) => each.region === region && stores.some(({ id }) => id === each.store),
           );
           const style = {
-            ...place(rect(x, cellY, w, cellH)),
+            ...rectStyle(rect(x, cellY, w, cellH)),
             '--reach': `${Math.min(cellY - y, (h - cellH) / 2) + 2}px`,
           };
           return (

@@ -8,13 +8,13 @@ import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { layoutLabels } from './layout-labels.ts';
 import type { StageLayout } from './layout.ts';
-import { place } from './spot.tsx';
+import { rectStyle } from './spot.tsx';
 
 /** With more Regions than this, the placeholder stage draws them as one bar. */
 const COLUMNS_MAX = 16;
 
 /** A placeholder for the stage, drawn from the scenario while the run is computed. It has names and empty shapes, but no state. */
-export function Outline({
+export function StagePlaceholder({
   layout,
   scenario,
 }: {
@@ -32,10 +32,10 @@ export function Outline({
   }));
   const across = (y: number, h: number, className: string) =>
     columns.map(({ id, x, w }) => (
-      <div key={id} className={className} style={place(rect(x + 2, y, w - 4, h))} />
+      <div key={id} className={className} style={rectStyle(rect(x + 2, y, w - 4, h))} />
     ));
   const label = (box: Rect, name: string) => (
-    <div className="stage-label" style={place({ ...box, x: 0, w: box.x })}>
+    <div className="stage-label" style={rectStyle({ ...box, x: 0, w: box.x })}>
       <b>{name}</b>
     </div>
   );
@@ -50,7 +50,7 @@ export function Outline({
               <span
                 key={id}
                 className="stage-head content-center text-center"
-                style={place({ ...header, x, w })}
+                style={rectStyle({ ...header, x, w })}
               >
                 {w > 96 ? `Region ${id}` : id}
               </span>
@@ -59,8 +59,8 @@ export function Outline({
             const labels = layoutLabels(layout, band, false);
             return (
               <Fragment key={band.zone.id}>
-                <div className="stage-band" style={place(band.box)} />
-                <span className="stage-zone" style={place(labels.zone)}>
+                <div className="stage-band" style={rectStyle(band.box)} />
+                <span className="stage-zone" style={rectStyle(labels.zone)}>
                   <span className="truncate">{zoneName(band.zone)}</span>
                 </span>
                 {band.lines.map((line) => {
@@ -69,7 +69,7 @@ export function Outline({
                   return (
                     <Fragment key={id}>
                       {!band.isFolded && (
-                        <span className="stage-store" style={place(name)}>
+                        <span className="stage-store" style={rectStyle(name)}>
                           {name.w > 40 ? say.map.storeName(id) : id}
                         </span>
                       )}
@@ -86,26 +86,28 @@ export function Outline({
               {across(tide.y, tide.h, 'outline-water')}
             </>
           )}
-          {subject !== null && <div className="outline-shape" style={place(subject)} />}
+          {subject !== null && <div className="outline-shape" style={rectStyle(subject)} />}
           {lanes.map((lane, i) => (
             <Fragment key={lane.y}>
               {label(lane, sentenceCase(say.story.process(captureProcess(i))))}
-              <div className="stage-lane" style={place(lane)} />
+              <div className="stage-lane" style={rectStyle(lane)} />
             </Fragment>
           ))}
-          {target !== null && <div className="outline-shape" style={place(target)} />}
+          {target !== null && <div className="outline-shape" style={rectStyle(target)} />}
         </>
       )}
-      {layout.board !== null && <div className="outline-shape" style={place(layout.board)} />}
+      {layout.board !== null && <div className="outline-shape" style={rectStyle(layout.board)} />}
       {layout.hasChart &&
-        layout.panels.map((panel) => <div key={panel.y} className="outline-panel" style={place(panel)} />)}
+        layout.panels.map((panel) => (
+          <div key={panel.y} className="outline-panel" style={rectStyle(panel)} />
+        ))}
       {layout.hasChart && layout.chart !== 'view-age' && (
-        <div className="outline-panel" style={place(latency)}>
+        <div className="outline-panel" style={rectStyle(latency)}>
           {!layout.showsReads && say.story.chart.latency}
         </div>
       )}
       {layout.hasChart && lag !== null && (
-        <div className="outline-panel" style={place(lag)}>
+        <div className="outline-panel" style={rectStyle(lag)}>
           {!layout.showsReads && say.story.chart.lag}
         </div>
       )}

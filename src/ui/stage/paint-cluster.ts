@@ -2,12 +2,12 @@ import type { RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { hatch } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
-import { hibernating, regionsById } from '../base/lookup.ts';
+import { hibernatingRegions, regionsById } from '../base/lookup.ts';
 import type { Highlights } from '../narration/highlights.ts';
-import { cellsOf } from './key-axis.ts';
-import type { Line } from './layout.ts';
-import { arrowhead } from './paint-writes.ts';
-import { faded, upright } from '../base/pen.ts';
+import { cellExtentOf } from './key-axis.ts';
+import type { StoreLine } from './layout.ts';
+import { paintArrowhead } from './paint-writes.ts';
+import { withOpacity, verticalLine } from '../base/pen.ts';
 import type { PaintContext } from './scene.ts';
 
 /**
@@ -21,7 +21,7 @@ export function paintBins(context: PaintContext): void {
   const regions = regionsById(frame.regions);
   // A row that leads its even share of a bin is two thirds dark.
   const rows = layout.bands.reduce((sum, { lines }) => sum + lines.length, 0);
-  const asleep = hibernating(frame.peers);
+  const asleep = hibernatingRegions(frame.peers);
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {
     const own = new Set(stores.flatMap(({ id, health }) => (health === 'down' ? [] : [id])));
     if (own.size === 0) {
@@ -72,14 +72,14 @@ export function paintHighlights(context: PaintContext): void {
   const isInside = (key: string) => key !== '' && axis.columns.every(({ startKey }) => startKey !== key);
   if (cut !== undefined && !isInside(cut.key)) {
     const last = layout.tide ?? layout.bands.at(-1)?.box ?? layout.header;
-    upright(context, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
+    verticalLine(context, axis.xOf(cut.key), layout.header.y + 4, last.y + last.h + 3, {
       colour: colours.accent,
       width: 2,
     });
   }
   for (const key of [seam?.startKey ?? '', seam?.endKey ?? ''].filter(isInside))
     for (const { cellY, cellH } of lines)
-      upright(context, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
+      verticalLine(context, axis.xOf(key), cellY - 4, cellY + cellH + 4, {
         colour: colours.ink3,
         width: 1.5,
         dashes: [4, 3],
@@ -90,7 +90,7 @@ export function paintHighlights(context: PaintContext): void {
 function paintTransfer(
   context: PaintContext,
   transfer: NonNullable<Highlights['transfer']>,
-  lines: readonly Line[],
+  lines: readonly StoreLine[],
 ): void {
   const { axis, colours } = context;
   const column = axis.columnOf(transfer.region);
@@ -101,9 +101,9 @@ function paintTransfer(
   const direction = Math.sign(to.y - from.y);
   const [y0, y1] =
     direction > 0 ? [from.cellY + from.cellH, to.cellY - 1] : [from.cellY, to.cellY + to.cellH + 1];
-  const x = column.x + cellsOf(column).w * 0.86;
-  faded(context, 0.9, () => {
-    upright(context, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
-    arrowhead(context, x, y1, 6, colours.accent, direction);
+  const x = column.x + cellExtentOf(column).w * 0.86;
+  withOpacity(context, 0.9, () => {
+    verticalLine(context, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
+    paintArrowhead(context, x, y1, 6, colours.accent, direction);
   });
 }

@@ -2,12 +2,12 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
 import { clamp } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isReply, kindOf } from '../state/exchanges.ts';
+import { isReply, messageKindOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
-import type { Line } from './layout.ts';
-import { faded, level, stroke, trace, widthOf, write } from '../base/pen.ts';
+import type { StoreLine } from './layout.ts';
+import { withOpacity, horizontalLine, stroke, tracePath, widthOf, drawText } from '../base/pen.ts';
 import type { PaintContext } from './scene.ts';
-import { cellsOf } from './key-axis.ts';
+import { cellExtentOf } from './key-axis.ts';
 
 /** With more columns than this, only the chosen Region shows its heartbeats. */
 const QUIET_ABOVE = 12;
@@ -27,7 +27,7 @@ export interface PaintedArrow {
 /** Paints Raft messages between the cells of their Region, and returns them. */
 export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): PaintedArrow[] {
   const { layout, axis, chosen, frame } = context;
-  const lines = new Map<ProcessId, Line>();
+  const lines = new Map<ProcessId, StoreLine>();
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
@@ -48,14 +48,14 @@ export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): 
     if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
       continue;
     if (!isChosen && painted.length >= ARROWS_MAX) continue;
-    const route = routeOf(context, cellsOf(column), from, to, isReply(arrow.label));
+    const route = routeOf(context, cellExtentOf(column), from, to, isReply(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
     // One arrow of each kind carries its name, and no column has two names.
     const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
     if (isNamed) named.add(name).add(arrow.region);
-    faded(context, Math.min(1, 2 - arrow.progress), () =>
+    withOpacity(context, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(context, arrow, route.at, progress, isNamed ? name : ''),
     );
     painted.push({ arrow, at: route.at, progress, columnW: column.w, isNamed });
@@ -64,7 +64,7 @@ export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): 
 }
 
 function isRoutine({ label, refused }: Arrow): boolean {
-  return kindOf(label) === 'heartbeat' && refused !== true;
+  return messageKindOf(label) === 'heartbeat' && refused !== true;
 }
 
 function nameOf({ label, refused }: Arrow): string {
@@ -82,8 +82,8 @@ function progressOf({ state }: PaintContext, { progress }: Arrow, least: number)
 function routeOf(
   { layout }: PaintContext,
   { x, w }: { x: number; w: number },
-  from: Line,
-  to: Line,
+  from: StoreLine,
+  to: StoreLine,
   reply: boolean,
 ) {
   const isDown = to.y > from.y;
@@ -112,7 +112,7 @@ function paintArrow(
   name: string,
 ): void {
   const { ctx, colours, layout } = context;
-  const kind = kindOf(arrow.label);
+  const kind = messageKindOf(arrow.label);
   const colour =
     arrow.refused === true
       ? colours.accent
@@ -124,7 +124,7 @@ function paintArrow(
   const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
   fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
   fade.addColorStop(1, colour);
-  trace(
+  tracePath(
     context,
     Array.from({ length: TAIL_POINTS + 1 }, (_, i) => at((progress * i) / TAIL_POINTS)),
   );
@@ -144,12 +144,12 @@ function paintArrow(
   } else if (arrow.refused === true) {
     // A refused message runs into a bar: it arrives, and is turned away.
     const { x, y } = at(1);
-    level(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
+    horizontalLine(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }
   if (name === '') return;
   const lettering = { colour, weight: 600, halo: colours.sea };
   const fits = head.x + 2 * size + widthOf(context, name, lettering) < layout.header.x + layout.header.w;
-  write(context, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
+  drawText(context, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
     ...lettering,
     align: fits ? 'left' : 'right',
   });
@@ -170,13 +170,13 @@ function paintStop(context: PaintContext, { x, y }: Point, radius: number, isLos
 /** Paints an arrowhead with its tip at the origin, pointing along the x axis. */
 function paintHead(context: PaintContext, { label }: Arrow, size: number, colour: string): void {
   const { ctx, colours } = context;
-  const kind = kindOf(label);
+  const kind = messageKindOf(label);
   const wing = (y: number, x = -1.7): Point => ({ x: x * size, y: y * size });
   if (kind === 'heartbeat') {
     stroke(context, [wing(-0.9, -1.2), wing(0, 0), wing(0.9, -1.2)], { colour, width: 1.3 });
     return;
   }
-  trace(
+  tracePath(
     context,
     kind === 'vote'
       ? [wing(0, 0), wing(-0.85, -1.1), wing(0, -2.2), wing(0.85, -1.1)]

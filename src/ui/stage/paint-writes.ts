@@ -2,8 +2,8 @@ import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { frozenRegions, regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
-import { lifeOf } from '../state/exchanges.ts';
-import { dot, faded, trace, upright, write } from '../base/pen.ts';
+import { arrowDurationUs } from '../state/exchanges.ts';
+import { drawDot, withOpacity, tracePath, verticalLine, drawText } from '../base/pen.ts';
 import { xOfWrite } from './scene.ts';
 import type { PaintContext } from './scene.ts';
 
@@ -14,7 +14,7 @@ const FALLING_MAX = 14;
 export function paintTraffic(context: PaintContext): void {
   const { state, layout, axis, colours, frame, now, rate } = context;
   if (state.journal === null) return;
-  const lifeUs = lifeOf(Math.max(rate, 0.05), state.reducedMotion);
+  const lifeUs = arrowDurationUs(Math.max(rate, 0.05), state.reducedMotion);
   const progressOf = (at: number) => (state.reducedMotion ? 0.9 : (now - at) / lifeUs);
   const isFalling = ({ at, key }: { at: number; key: string }) =>
     key !== '' && at <= now && now - at < lifeUs;
@@ -27,8 +27,8 @@ export function paintTraffic(context: PaintContext): void {
     if (each.outcome === 'acked' && frozen.some((column) => x >= column.x && x < column.x + column.w))
       continue;
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
-    faded(context, 0.4, () => upright(context, x, client.y + 2, y, thread));
-    dot(context, { x, y }, 2.8, colours.deep);
+    withOpacity(context, 0.4, () => verticalLine(context, x, client.y + 2, y, thread));
+    drawDot(context, { x, y }, 2.8, colours.deep);
   }
   if (target === null) return;
   for (const copy of state.journal.copies.filter(isFalling)) {
@@ -37,8 +37,8 @@ export function paintTraffic(context: PaintContext): void {
     const x = clamp(xOfWrite(copy, axis), target.x + 6, target.x + target.w - 6);
     const from = lane.y + lane.h - 3;
     const y = from + (target.y - from) * (0.4 + 0.6 * progressOf(copy.at));
-    faded(context, 0.5, () => upright(context, x, from, y - 4, thread));
-    arrowhead(context, x, y, 3.5, colours.water);
+    withOpacity(context, 0.5, () => verticalLine(context, x, from, y - 4, thread));
+    paintArrowhead(context, x, y, 3.5, colours.water);
   }
 }
 
@@ -46,7 +46,7 @@ export function paintTraffic(context: PaintContext): void {
  * Paints the followed write as a vertical line at its key, as far as the write has got. `tideY` is its position in the resolved-ts view
  * (tide).
  */
-export function paintFollowed(context: PaintContext, tideY: number | null): void {
+export function paintFollowedWrite(context: PaintContext, tideY: number | null): void {
   const { narrative, layout, axis, colours, frame, now } = context;
   const { followed } = narrative;
   if (followed === null || now < followed.write.at) return;
@@ -67,18 +67,20 @@ export function paintFollowed(context: PaintContext, tideY: number | null): void
   if (has(followed.answeredAt)) reach = tideY ?? reach;
   const solid = { colour: colours.accent, width: 2 };
   // The header's name of the Region stays readable.
-  upright(context, x, top, Math.min(reach, layout.header.y + 4), solid);
+  verticalLine(context, x, top, Math.min(reach, layout.header.y + 4), solid);
   const below = layout.header.y + layout.header.h - 4;
-  if (reach > below) upright(context, x, below, reach, solid);
+  if (reach > below) verticalLine(context, x, below, reach, solid);
   const rest = Math.max(reach, below);
   if (has(followed.copiedAt)) {
-    upright(context, x, rest, bottom, solid);
-    arrowhead(context, x, bottom, 5.5, colours.accent);
+    verticalLine(context, x, rest, bottom, solid);
+    paintArrowhead(context, x, bottom, 5.5, colours.accent);
   } else
-    faded(context, 0.55, () => upright(context, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }));
+    withOpacity(context, 0.55, () =>
+      verticalLine(context, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }),
+    );
   for (const line of lines)
     if (has(line === leader ? followed.stampedAt : followed.committedAt))
-      dot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
+      drawDot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
   if (tideY !== null && has(followed.answeredAt))
     paintSunk(context, { x, y: tideY }, has(followed.resolvedAt));
 }
@@ -86,15 +88,15 @@ export function paintFollowed(context: PaintContext, tideY: number | null): void
 /** Paints the followed write as a dot in the resolved-ts view (tide). The dot is hollow until the resolved ts has passed the write. */
 function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void {
   const { accent, accentSoft, panel } = context.colours;
-  dot(context, at, 10, accentSoft);
-  if (isResolved) dot(context, at, 5, accent, panel);
-  else dot(context, at, 5, panel, accent);
+  drawDot(context, at, 10, accentSoft);
+  if (isResolved) drawDot(context, at, 5, accent, panel);
+  else drawDot(context, at, 5, panel, accent);
   // A test write gets no label, which would cross the line of the split.
   if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
-    write(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
+    drawText(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }
 
-export function arrowhead(
+export function paintArrowhead(
   context: PaintContext,
   x: number,
   y: number,
@@ -103,7 +105,7 @@ export function arrowhead(
   direction = 1,
 ): void {
   const back = y - 1.8 * size * direction;
-  trace(context, [
+  tracePath(context, [
     { x, y },
     { x: x - size, y: back },
     { x: x + size, y: back },

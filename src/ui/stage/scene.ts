@@ -11,7 +11,7 @@ import type { KeyAxis } from './key-axis.ts';
 import type { StageLayout } from './layout.ts';
 import type { Lock } from '../causes/cells.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import type { Cast, DrawnTxn } from '../subjects/transactions.ts';
+import type { TxnDrawOptions, DrawnTxn } from '../subjects/transactions.ts';
 import type { Composition } from '../state/composition.ts';
 import type { Rect } from '../base/geometry.ts';
 
@@ -33,7 +33,7 @@ export interface Scene extends Composition {
   readonly hasDetail: boolean;
 }
 
-export interface TxnScene extends Pick<Cast, 'lives' | 'followed' | 'names'> {
+export interface TxnScene extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'names'> {
   readonly drawn: readonly DrawnTxn[];
   /** For each replica's cell, the x ranges that the transactions' locks cover. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
@@ -54,7 +54,7 @@ export interface PaintContext extends Scene, Pen {
   readonly rate: number;
 }
 
-export function curveOf(
+export function lagCurveOf(
   lags: readonly LagCurve[] | undefined,
   changefeed: string | null,
 ): LagCurve | undefined {
@@ -77,7 +77,7 @@ export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): numb
 }
 
 /** Returns the x coordinates of both ends of a span, from its start and end keys in their display form. */
-export function extentOf(
+export function spanExtentOf(
   { startWords, endWords }: { readonly startWords: string; readonly endWords: string },
   { axis, layout }: Pick<Scene, 'axis' | 'layout'>,
 ): readonly [number, number] {

@@ -5,13 +5,13 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import type { Scene } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Verb } from '../narration/verbs.ts';
 
-const LikelyActions = late(async () => (await import('./likely-actions.tsx')).LikelyActions);
+const LikelyActions = lazyWithPrefetch(async () => (await import('./likely-actions.tsx')).LikelyActions);
 
 /** The props that every row of the stage receives. */
 export interface RowProps extends Scene {
@@ -22,7 +22,7 @@ export interface RowProps extends Scene {
   readonly previewed: Verb | undefined;
 }
 
-export function place({ x, y, w, h }: Rect): CSSProperties {
+export function rectStyle({ x, y, w, h }: Rect): CSSProperties {
   return { left: x, top: y, width: w, height: h };
 }
 
@@ -49,7 +49,7 @@ interface SpotProps {
  * A selectable element of the stage. A click selects it as the target of the action buttons (verbs), and a second click opens its menu of
  * all actions.
  */
-export function Spot({ box, ...props }: SpotProps) {
+export function StageButton({ box, ...props }: SpotProps) {
   const { store } = usePage();
   return (
     <SpotButton
@@ -98,7 +98,7 @@ const SpotButton = memo(function SpotButton({
         data-lit={isLit || undefined}
         data-previewed={isPreviewed || undefined}
         className={className}
-        style={place({ x, y, w, h })}
+        style={rectStyle({ x, y, w, h })}
         tabIndex={isTabStop ? 0 : -1}
         aria-label={name}
         title={description}

@@ -1,18 +1,18 @@
 import { Clock, HardDrive, Hourglass, LogOut, Pause, Snail, Unplug } from 'lucide-react';
 import { Fragment } from 'react';
 import type { ProcessId } from '../../model/ids.ts';
-import { Bar } from '../causes/cell-mark.tsx';
-import { LogKey } from '../causes/log-entries.tsx';
-import { endName, notesOf } from '../causes/notes.ts';
+import { TimerBar } from '../causes/cell-mark.tsx';
+import { LogLegend } from '../causes/log-entries.tsx';
+import { endpointName, notesOf } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { distanceTagOf } from './distance-tag.ts';
 import { layoutNotes, spareStrip } from './layout-notes.ts';
-import type { Link, PlacedNote } from './layout-notes.ts';
+import type { NoteLink, PlacedNote } from './layout-notes.ts';
 import { noteLanesOf } from './note-lanes.ts';
 import { backlogsOf, OpenLog } from './open-log.tsx';
-import { place } from './spot.tsx';
+import { rectStyle } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
-import { cutOf } from '../base/cut-zones.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { usePage } from '../state/context.ts';
 import { editFault } from '../state/edit-fault.ts';
 
@@ -43,9 +43,11 @@ export function StageMarks(props: RowProps) {
   const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : KEY_PX;
   const key =
     isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: keyW }] : [];
-  const nameOf = (end: ProcessId) => withIds(endName(end, frame));
+  const nameOf = (end: ProcessId) => withIds(endpointName(end, frame));
   const buttons = layout.bands.flatMap(({ zone, box }) =>
-    cutOf(frame.faults, zone.id) === undefined ? [] : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
+    zoneCutFault(frame.faults, zone.id) === undefined
+      ? []
+      : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
   );
   const tags = layout.bands.flatMap((band) => distanceTagOf(props.scenario, layout, band)?.box ?? []);
   const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
@@ -54,12 +56,12 @@ export function StageMarks(props: RowProps) {
     <>
       {isOpen && <OpenLog {...props} openLog={openLog} column={column} />}
       {key.map((box) => (
-        <div key="key" className="flex" style={place(box)}>
-          <LogKey hasUnapplied={late.length > 0} />
+        <div key="key" className="flex" style={rectStyle(box)}>
+          <LogLegend hasUnapplied={late.length > 0} />
         </div>
       ))}
       {backlogs.map(({ store, words, box }) => (
-        <small key={store} className="log-backlog" style={place(box)}>
+        <small key={store} className="log-backlog" style={rectStyle(box)}>
           {words}
         </small>
       ))}
@@ -90,24 +92,24 @@ function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string })
       className="cause-note"
       data-mark={note.share === undefined ? 'fault' : 'timer'}
       title={sentence}
-      style={place(box)}
+      style={rectStyle(box)}
     >
       <Icon size={words === '' ? 9 : 12} strokeWidth={2.6} />
       {words !== '' && <span aria-hidden="true">{words}</span>}
       <span className="sr-only">{sentence}</span>
-      {note.share !== undefined && <Bar share={note.share} />}
+      {note.share !== undefined && <TimerBar share={note.share} />}
     </Tag>
   );
 }
 
-function LinkLine({ pieces, way }: Link) {
+function LinkLine({ pieces, way }: NoteLink) {
   return pieces.map((piece, i) => (
     <span
       key={piece.y}
       className="cause-link"
       data-up={(i === 0 && way !== 'down') || undefined}
       data-down={(i === pieces.length - 1 && way !== 'up') || undefined}
-      style={place(piece)}
+      style={rectStyle(piece)}
     />
   ));
 }

@@ -5,7 +5,7 @@ import type { Ts } from '../../model/ts.ts';
 import { regionsById } from '../base/lookup.ts';
 
 /** Returns the resolved ts of a column; TS_ZERO if none was published. A bin has the lowest of its Regions, so that one stuck Region shows. */
-export function surfaceOf(frame: Frame, ids: readonly RegionId[]): Ts {
+export function columnResolvedTs(frame: Frame, ids: readonly RegionId[]): Ts {
   const regions = regionsById(frame.regions);
   let lowest = TS_MAX;
   for (const id of ids) {

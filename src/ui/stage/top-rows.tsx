@@ -6,17 +6,17 @@ import { shortTs } from '../strings/format.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import { frozenRegions, regionsById, upstreamRegions } from '../base/lookup.ts';
-import { waitingIn } from '../base/waiting.ts';
+import { waitingWritesIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
-import { shiftsOf } from './head-labels.ts';
+import { labelShiftsOf } from './head-labels.ts';
 import type { Column } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
-import { place, Spot } from './spot.tsx';
+import { rectStyle, StageButton } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
-import { cellsOf } from './key-axis.ts';
+import { cellExtentOf } from './key-axis.ts';
 import { usePage } from '../state/context.ts';
 import { shortKey } from '../base/short.ts';
 
@@ -27,7 +27,7 @@ export function TopRows(props: RowProps) {
     <>
       {!props.hidden.has('cluster') && <AboveZones {...props} />}
       {!props.hidden.has('cluster') && (
-        <div className="stage-label" style={place({ ...header, x: 0, w: header.x })}>
+        <div className="stage-label" style={rectStyle({ ...header, x: 0, w: header.x })}>
           <AxisName {...props} />
         </div>
       )}
@@ -45,7 +45,7 @@ function AboveZones(props: RowProps) {
 
   return (
     <>
-      <Spot
+      <StageButton
         target={CLIENT_REF}
         name={words.client}
         className="stage-label stage-client"
@@ -56,7 +56,7 @@ function AboveZones(props: RowProps) {
         {zone !== undefined && !isCompact && (
           <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
         )}
-      </Spot>
+      </StageButton>
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
     </>
@@ -108,7 +108,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
   });
   const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
-  const shifts = shiftsOf(wanted);
+  const shifts = labelShiftsOf(wanted);
   return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
 }
 
@@ -125,12 +125,12 @@ function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head
   const words = say.story.stage;
   const label = () => {
     if (head.isNew && column.w - head.keysW > 3.2 * head.w) return words.newRegion(region.id);
-    if (cellsOf(column).w - head.keysW > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
+    if (cellExtentOf(column).w - head.keysW > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
     return shift === 0 ? id : shift !== null && <span style={{ translate: shift }}>{id}</span>;
   };
   return (
     <>
-      <Spot
+      <StageButton
         target={ref}
         name={words.regionName(
           id,
@@ -139,7 +139,7 @@ function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head
         )}
         className="stage-head"
         hasActions
-        box={{ ...header, ...cellsOf(column) }}
+        box={{ ...header, ...cellExtentOf(column) }}
         state={isChosen ? 'chosen' : undefined}
         isLit={head.isNamed || region.leader === 0}
         isPreviewed={previewed?.about.includes(ref) === true}
@@ -150,7 +150,7 @@ function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head
         ) : (
           <span className="stage-over-threads">{label()}</span>
         )}
-      </Spot>
+      </StageButton>
       {!hidden.has('cluster') && <Boundary before={axis.columns[index - 1]} head={head} layout={layout} />}
     </>
   );
@@ -182,7 +182,7 @@ function Boundary({
     <span
       aria-hidden="true"
       className="stage-boundary num"
-      style={place(rect(after.x - w / 2, header.y, w, header.h))}
+      style={rectStyle(rect(after.x - w / 2, header.y, w, header.h))}
     >
       {key}
     </span>
@@ -203,7 +203,7 @@ function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
   const waitingW = widthOf(waitWords(10));
   const groups: { x: number; count: number }[] = [];
-  const waiting = waitingIn(journal);
+  const waiting = waitingWritesIn(journal);
   const middles = waiting.map((write) => {
     const x = xOfWrite(write, axis);
     const column = axis.columns.findLast((each) => each.x <= x);
@@ -238,18 +238,18 @@ function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   return (
     <>
       {closed.map(({ x, w }) => (
-        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x + w / 2, w - 6))}>
+        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x + w / 2, w - 6))}>
           {words.takesNoWrites}
         </span>
       ))}
       {groups.map(({ x, count }) => (
-        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x, waitingW))}>
+        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x, waitingW))}>
           {waitWords(count)}
         </span>
       ))}
       {box !== null &&
         groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2 + 6) && (
-          <span className="stage-pill" data-write="" data-lit="" style={place(box)}>
+          <span className="stage-pill" data-write="" data-lit="" style={rectStyle(box)}>
             {text}
           </span>
         )}
@@ -263,7 +263,7 @@ function PdRow({ layout, frame, lit }: RowProps) {
   const words = say.story.stage;
   return (
     <>
-      <div className="stage-label" style={place({ ...pd, x: 0, w: pd.x })}>
+      <div className="stage-label" style={rectStyle({ ...pd, x: 0, w: pd.x })}>
         <b>PD</b>
         {!isCompact && <small className="truncate">{words.pdDoes}</small>}
       </div>
@@ -272,7 +272,7 @@ function PdRow({ layout, frame, lit }: RowProps) {
         const working = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
         const { state, role } = health === 'up' ? working : { state: 'down', role: words.health[health] };
         return (
-          <Spot
+          <StageButton
             key={id}
             target={refTo.process(id)}
             name={role === '' ? id : `${id}, ${role}`}
@@ -283,7 +283,7 @@ function PdRow({ layout, frame, lit }: RowProps) {
             box={rect(box.x + 2, box.y + 2, box.w - 6, box.h - 4)}
           >
             {id} {role}
-          </Spot>
+          </StageButton>
         );
       })}
     </>

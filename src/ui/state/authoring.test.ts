@@ -5,14 +5,14 @@ import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import {
-  aheadOfClicks,
+  moveCaptionsBeforeClicks,
   anchorsAt,
   captionsOf,
-  retold,
+  withScenarioTexts,
   withCaption,
   withReboundCaption,
 } from './authoring.ts';
-import { INITIAL } from './store.ts';
+import { INITIAL_UI_STATE } from './store.ts';
 
 const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
   n,
@@ -40,7 +40,7 @@ function engine(oldestKept = 0) {
 }
 
 const at = (selection: string | null, cursor: number) => ({
-  ...INITIAL,
+  ...INITIAL_UI_STATE,
   scenario: libraryDoc('first-light'),
   selection,
   cursor,
@@ -101,7 +101,7 @@ describe('captions', () => {
     const commands = [{ at: 9_000, do: 'kill', process: 'store-1' } as const];
     expect(captionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
     const after = { ...late, id: 'written-after-the-click' };
-    expect(aheadOfClicks([late, after], { ...state, commands })).toEqual([
+    expect(moveCaptionsBeforeClicks([late, after], { ...state, commands })).toEqual([
       { ...late, on: { at: 8_999 } },
       after,
     ]);
@@ -110,7 +110,7 @@ describe('captions', () => {
   it('survive in a link, with the library’s story they were written over', async () => {
     const story = libraryDoc('first-light');
     if (story === null) throw new Error('no story');
-    const told = retold(story, { title: 'Mine', shows: 'What I did.', beats: [early, bound] });
+    const told = withScenarioTexts(story, { title: 'Mine', shows: 'What I did.', beats: [early, bound] });
     if (!told.ok) throw new Error(told.error);
     const link = await encodeLink(told.value);
     const read = await decodeLink(link.ok ? link.value : '');
@@ -120,7 +120,7 @@ describe('captions', () => {
   it('that no document can carry are refused in one line', () => {
     const story = libraryDoc('first-light');
     if (story === null) throw new Error('no story');
-    const long = retold(story, {
+    const long = withScenarioTexts(story, {
       title: 'Mine',
       shows: '',
       beats: [{ ...early, caption: 'x'.repeat(3_000) }],

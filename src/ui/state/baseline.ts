@@ -2,14 +2,14 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { baselineOf, designOf } from '../../scenario/library/design-of.ts';
-import type { Compared } from '../subjects/sides.ts';
-import { markedUntil, seriesWindowOf } from './chart-window.ts';
+import type { DesignComparison } from '../subjects/sides.ts';
+import { highlightedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
-import type { RunParts } from './run.ts';
+import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
-import { stagingOn } from './composition.ts';
-import { framedLesson, type Lesson } from './lesson.ts';
+import { effectiveStaging } from './composition.ts';
+import { openLessonOf, type Lesson } from './lesson.ts';
 import { pointedPane } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
@@ -25,7 +25,7 @@ const CORES_FOR_BOTH = 4;
 const IN_STEP_US = 1_000_000;
 
 /** Returns the comparison of the run with its baseline; null while the baseline is catching up. */
-export function comparedNow({ comparison, shown, rate }: UiState): Compared | null {
+export function currentComparison({ comparison, shown, rate }: UiState): DesignComparison | null {
   const behindUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
   return behindUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
 }
@@ -41,9 +41,9 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 
 /** True if the page can show the baseline. In a lesson, only the chart and the traffic ribbons can. */
 function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
-  const lesson = framedLesson(state);
+  const lesson = openLessonOf(state);
   if (lesson === null || pointedPane(state) === 'chart') return true;
-  const { ribbons = 'both', showsLog = false, hides = [] } = stagingOn(state, lesson.run);
+  const { ribbons = 'both', showsLog = false, hides = [] } = effectiveStaging(state, lesson.run);
   if (!hides.includes('chart')) return true;
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
 }
@@ -61,7 +61,7 @@ function wantedBy(state: UiState): Wanted | null {
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
   // The undo design's metrics, which are about a disaster, are measured from time 0 and not from a click.
-  const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
+  const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < highlightedUntil(state);
   const from = isSinceClick ? episode.from : 0;
   return { design, scenario, commands, shown, from, headsFor: pendingSeek?.to ?? null };
 }
@@ -79,7 +79,7 @@ export class BaselineTracker {
   private loadedFor: Wanted['commands'] | null = null;
 
   constructor(
-    private readonly page: Omit<RunParts, 'store'> & { readonly store: RunStore },
+    private readonly page: Omit<RunServices, 'store'> & { readonly store: RunStore },
     private spare: SpareEngine | null,
   ) {
     page.store.signal.addEventListener('abort', () => spare?.close());
@@ -113,7 +113,7 @@ export class BaselineTracker {
     }
   }
 
-  private async compare(wanted: Wanted): Promise<Compared | 'behind' | null> {
+  private async compare(wanted: Wanted): Promise<DesignComparison | 'behind' | null> {
     const { design, commands, shown: frame, from, headsFor } = wanted;
     const at = headsFor ?? frame?.at;
     if (at === undefined) return null;

@@ -23,7 +23,7 @@ type Known = Pick<
   'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'zoom' | 'hasStoryEnded' | 'frame'
 >;
 
-export function usualUs({ scenario }: Known): number {
+export function defaultWindowUs({ scenario }: Known): number {
   const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
   const design = designOf(scenario);
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
@@ -35,17 +35,17 @@ function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): 
 }
 
 /** Returns until when the stage and the chart highlight an episode: for a while after its closing sentence. */
-export function markedUntil(known: Known): SimTime {
-  return (known.experiment?.closedAt ?? Infinity) + usualUs(known);
+export function highlightedUntil(known: Known): SimTime {
+  return (known.experiment?.closedAt ?? Infinity) + defaultWindowUs(known);
 }
 
 /** Returns how much past time the chart shows. The window grows to keep an episode in sight, and shrinks back afterwards. */
 export function pastShownUs(known: Known, now: SimTime): number {
   if (known.zoom !== null) return known.zoom.to - known.zoom.from;
-  const usual = usualUs(known);
+  const usual = defaultWindowUs(known);
   if (isWhole(known, now)) return Math.max(usual, now);
   if (known.episode === null) return usual;
-  const end = Math.min(now, markedUntil(known));
+  const end = Math.min(now, highlightedUntil(known));
   return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);
 }
 

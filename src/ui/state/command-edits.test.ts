@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
 import { editCommand, moveCommand, openBranch, redo, removeCommand, undo } from './command-edits.ts';
-import { loaded } from './testing.ts';
+import { loadedTestPage } from './testing.ts';
 
 const S = 1_000_000;
 const KILL: Action = { do: 'kill', process: 'store-1' };
@@ -9,7 +9,7 @@ const RESTART: Action = { do: 'restart', process: 'store-1' };
 
 describe('commands of a run', () => {
   it('acting in the past keeps the former future, which can be gone back to', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     await controller.seek(5 * S);
     await controller.act(KILL);
     await controller.seek(9 * S);
@@ -35,7 +35,7 @@ describe('commands of a run', () => {
   });
 
   it('a test write is moved and removed with its operation', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     await controller.seek(S);
     await controller.act({ do: 'splitRegion', region: 4 });
     await controller.seek(S + 2_000);
@@ -47,7 +47,7 @@ describe('commands of a run', () => {
   });
 
   it('undo and redo go through every change, and a new one ends the redo', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     const moments = () => store.getState().commands.map((command) => command.at / S);
     await controller.seek(5 * S);
     await controller.act(KILL);
@@ -82,7 +82,7 @@ describe('commands of a run', () => {
   });
 
   it('the cursor stays where it was after a change', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     await controller.seek(5 * S);
     await controller.act(KILL);
     await controller.seek(9 * S);

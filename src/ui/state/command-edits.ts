@@ -1,10 +1,10 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inOrder, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
+import { sortCommands, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
-import type { Refused } from '../../worker/protocol.ts';
+import type { RefusalReason } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
@@ -12,7 +12,7 @@ import type { Branch, Commands } from './versions.ts';
 
 /** Undoes the last change to the run's commands. Every edit in this file is one step of undo. */
 
-export function undo(controller: Controller): Promise<Result<true, Refused>> {
+export function undo(controller: Controller): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('undo', ({ versions }) =>
     lastOf(versions.undo, controller, say.timeline.nothingToUndo),
   );
@@ -22,9 +22,9 @@ export function undo(controller: Controller): Promise<Result<true, Refused>> {
 export function undoEpisode(
   controller: Controller,
   { commands: clicked }: Episode,
-): Promise<Result<true, Refused>> {
+): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('edit', ({ commands, versions }) => {
-    const group = inOrder([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
+    const group = sortCommands([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
     const isOther = isNotIn(group);
     if (commands.every(isOther)) return fail(say.timeline.noCommand);
     const before = versions.undo.findLast((version) => version.every(isOther));
@@ -34,14 +34,14 @@ export function undoEpisode(
   });
 }
 
-export function redo(controller: Controller): Promise<Result<true, Refused>> {
+export function redo(controller: Controller): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('redo', ({ versions }) =>
     lastOf(versions.redo, controller, say.timeline.nothingToRedo),
   );
 }
 
 /** Switches to a branch, a list of commands that was abandoned earlier. The present commands become a branch in its place. */
-export function openBranch(controller: Controller, branch: Branch): Promise<Result<true, Refused>> {
+export function openBranch(controller: Controller, branch: Branch): Promise<Result<true, RefusalReason>> {
   return controller.rewrite('branch', ({ versions }) =>
     versions.branches.includes(branch) ? ok(branch.commands) : fail(say.timeline.noBranch),
   );
@@ -52,7 +52,7 @@ export function moveCommand(
   controller: Controller,
   index: number,
   at: SimTime,
-): Promise<Result<true, Refused>> {
+): Promise<Result<true, RefusalReason>> {
   const { untilUs } = controller.store.getState();
   const moment = Math.round(Math.min(Math.max(0, at), untilUs));
   return replaceCommand(controller, index, (command) => [{ ...command, at: moment }]);
@@ -64,14 +64,14 @@ export async function editCommand(
   index: number,
   at: SimTime,
   text: string,
-): Promise<Result<true, Refused>> {
+): Promise<Result<true, RefusalReason>> {
   const { parseAction } = await import('../../scenario/actions/parse-action.ts');
   const action = parseAction(text);
   if (!action.ok) return action;
   return replaceCommand(controller, index, () => [{ at, ...action.value }]);
 }
 
-export function removeCommand(controller: Controller, index: number): Promise<Result<true, Refused>> {
+export function removeCommand(controller: Controller, index: number): Promise<Result<true, RefusalReason>> {
   return replaceCommand(controller, index, () => []);
 }
 
@@ -80,7 +80,7 @@ async function replaceCommand(
   controller: Controller,
   index: number,
   replace: (command: ScenarioCommand) => Commands,
-): Promise<Result<true, Refused>> {
+): Promise<Result<true, RefusalReason>> {
   const shown = controller.store.getState().commands;
   const command = shown[index];
   if (command === undefined) return fail(say.timeline.noCommand);
@@ -94,7 +94,7 @@ async function replaceCommand(
     const moved = replaced
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
       .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));
-    return ok(inOrder([...edited, ...moved]));
+    return ok(sortCommands([...edited, ...moved]));
   });
 }
 

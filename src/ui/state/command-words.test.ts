@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { stepWords, wordsOf } from './command-words.ts';
+import { commandLabel, describeCommand } from './command-words.ts';
 
 const heal: ScenarioCommand = { at: 3, do: 'heal', id: 'f' };
 
@@ -16,9 +16,9 @@ test('a heal is named by the latest earlier fault with its id', () => {
     heal,
     stall(4, 'f', 'store-4'),
   ];
-  expect(stepWords(heal, all)).toMatch(/^healed: .*store.2/);
+  expect(commandLabel(heal, all)).toMatch(/^healed: .*store.2/);
 });
 
 test('a heal without a fault keeps its own words', () => {
-  expect(stepWords(heal, [heal])).toBe(wordsOf(heal));
+  expect(commandLabel(heal, [heal])).toBe(describeCommand(heal));
 });

@@ -1,33 +1,33 @@
 import { findFault } from '../../faults/index.ts';
-import { statementOf } from '../../model/actions/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import { formatMoment, type SimTime } from '../../model/time.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
 import type { Branch, Commands } from './versions.ts';
-import { firstOwn } from './versions.ts';
+import { firstBranchCommand } from './versions.ts';
 
 /** Describes a command in plain language: `transfer the leader of Region 2 to store 3`. */
-export function wordsOf(command: ScenarioCommand): string {
-  return tell(statementOf(command));
+export function describeCommand(command: ScenarioCommand): string {
+  return tell(actionStatement(command));
 }
 
 /**
- * Like `wordsOf`, but a fault and its heal are described by what the fault does, not by its id. `all` is searched for the fault that a heal
+ * Like `describeCommand`, but a fault and its heal are described by what the fault does, not by its id. `all` is searched for the fault that a heal
  * ends.
  */
-export function stepWords(command: ScenarioCommand, all: Commands): string {
+export function commandLabel(command: ScenarioCommand, all: Commands): string {
   if (command.do === 'heal') {
     const fault = all.findLast(
       (each) => each.do === 'fault' && each.id === command.id && each.at <= command.at,
     );
-    if (fault !== undefined) return say.offers.healed(stepWords(fault, all));
+    if (fault !== undefined) return say.offers.healed(commandLabel(fault, all));
   }
-  if (command.do !== 'fault') return renamed(command) ?? wordsOf(command);
+  if (command.do !== 'fault') return renamed(command) ?? describeCommand(command);
   const kind = findFault(command.fault);
-  if (!kind.ok) return wordsOf(command);
+  if (!kind.ok) return describeCommand(command);
   const params = kind.value.check(command.with);
-  return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
+  return params.ok ? tell(kind.value.says(params.value)) : describeCommand(command);
 }
 
 /** Returns the stage's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */
@@ -38,21 +38,21 @@ function renamed(command: ScenarioCommand): string | null {
   return command.do === 'killAz' || command.do === 'restartAz' ? words[command.do](command.az) : null;
 }
 
-/** True if {@link stepWords} has better wording for the command than the run's own text. */
-export function hasOwnWords(command: ScenarioCommand): boolean {
+/** True if {@link commandLabel} has better wording for the command than the run's own text. */
+export function hasCustomLabel(command: ScenarioCommand): boolean {
   return command.do === 'fault' || command.do === 'heal' || renamed(command) !== null;
 }
 
 /** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
-export function buttonWords(commands: Commands, from: SimTime, to: SimTime): string {
+export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime): string {
   const next = commands.find((command) => command.at > from && command.at <= to && !isContinuation(command));
-  return next === undefined ? say.lesson.go : stepWords(next, commands);
+  return next === undefined ? say.lesson.go : commandLabel(next, commands);
 }
 
 /** Describes what a branch does that the present run does not. */
-export function branchWords(branch: Branch, now: Commands): string {
-  const own = firstOwn(branch, now);
+export function describeBranch(branch: Branch, now: Commands): string {
+  const own = firstBranchCommand(branch, now);
   return own === null
     ? say.timeline.branchWithout
-    : say.timeline.branchWith(stepWords(own, branch.commands), formatMoment(own.at));
+    : say.timeline.branchWith(commandLabel(own, branch.commands), formatMoment(own.at));
 }

@@ -10,16 +10,16 @@ import { effectsBetween } from './effects.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 
 /** One of two compared runs, which have the same request arrivals and end at the same moment. */
-export interface Side {
+export interface ComparedRunResult {
   readonly scenario: ScenarioDoc;
   readonly series: SeriesWindow;
   readonly report: Report;
   readonly measureRange: SpareEngine['measureRange'];
 }
 
-export interface Sides {
-  readonly a: Side;
-  readonly b: Side;
+export interface RunComparison {
+  readonly a: ComparedRunResult;
+  readonly b: ComparedRunResult;
   /** The differences between the two runs that are beyond chance. */
   readonly effects: readonly Effect[];
 }
@@ -38,10 +38,10 @@ export async function compareRuns(
   scenarios: { readonly a: ScenarioDoc; readonly b: ScenarioDoc },
   to: SimTime,
   progress: (done: number) => void,
-): Promise<Result<Sides>> {
+): Promise<Result<RunComparison>> {
   const engines = [startEngine(), startEngine()] as const;
   const done = [0, 0];
-  const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<Side>> => {
+  const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<ComparedRunResult>> => {
     const engine = engines[which];
     // A run that stopped at its first violation could not be compared with one that goes on.
     const scenario = { ...given, stopOnViolation: false };
@@ -58,7 +58,7 @@ export async function compareRuns(
     const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
     return ok({ scenario, series, report, measureRange: engine.measureRange });
   };
-  const compare = async (): Promise<Result<Sides>> => {
+  const compare = async (): Promise<Result<RunComparison>> => {
     const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
     if (!a.ok) return a;
     if (!b.ok) return b;
@@ -72,7 +72,7 @@ export async function compareRuns(
   return sides;
 }
 
-function compared({ scenario, report: { checks, outcome } }: Side) {
+function compared({ scenario, report: { checks, outcome } }: ComparedRunResult) {
   return { scenario, checks, outcome };
 }
 

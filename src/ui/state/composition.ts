@@ -4,22 +4,22 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { stagingOf } from '../../scenario/library/staging.ts';
-import type { Pane, Panes, StageView, Staging } from '../../scenario/library/staging.ts';
+import { displayOptionsOf } from '../../scenario/library/staging.ts';
+import type { Pane, PaneOptions, StageView, StoryDisplayOptions } from '../../scenario/library/staging.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { shownChangefeed } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { hasTrait, isPictured, subjectFor } from '../subjects/for-story.ts';
+import { hasTrait, hasOwnPicture, subjectFor } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
 import { pointedPane } from './pointed-pane.ts';
 import type { UiState } from './store.ts';
 import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
-import { stagedStop } from './lesson.ts';
+import { drawnStop } from './lesson.ts';
 
 /** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
 export interface Composition {
-  readonly staging: Staging;
+  readonly staging: StoryDisplayOptions;
   readonly subject: Subject;
   readonly changefeed: ChangefeedId | null;
   /** True if the run has a changefeed at any time, so that the stage's layout does not change when one is created. */
@@ -43,29 +43,29 @@ export interface Composition {
 }
 
 /** Returns the story's display settings (its staging), overridden by the panes that the open lesson chooses. */
-export function stagingOn(state: Pick<UiState, 'lesson'>, scenario: ScenarioDoc): Staging {
-  return { ...stagingOf(scenario), ...panesOf(state) };
+export function effectiveStaging(state: Pick<UiState, 'lesson'>, scenario: ScenarioDoc): StoryDisplayOptions {
+  return { ...displayOptionsOf(scenario), ...panesOf(state) };
 }
 
 /** Returns the initial view of the stage: the one that the lesson in `state` chooses, else the story's. */
-export function firstViewOf(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
-  return (state && panesOf(state))?.view ?? (scenario && stagingOf(scenario).view) ?? 'own';
+export function initialStageView(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
+  return (state && panesOf(state))?.view ?? (scenario && displayOptionsOf(scenario).view) ?? 'own';
 }
 
-function panesOf({ lesson }: Pick<UiState, 'lesson'>): Panes | undefined {
+function panesOf({ lesson }: Pick<UiState, 'lesson'>): PaneOptions | undefined {
   if (lesson?.isOpen !== true) return lesson?.panes.view && { view: lesson.panes.view };
-  const panes = { ...lesson.panes, ...stagedStop(lesson)?.panes };
+  const panes = { ...lesson.panes, ...drawnStop(lesson)?.panes };
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
 /** Decides what the story view shows. Before there is a frame, the scenario alone decides. `isPhone` affects only `hidden`. */
-export function compose(
+export function composeStoryView(
   scenario: ScenarioDoc,
   frame: Frame | null,
   state: UiState,
   isPhone = false,
 ): Composition {
-  const staging = stagingOn(state, scenario);
+  const staging = effectiveStaging(state, scenario);
   const subject = subjectFor(scenario, staging);
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
@@ -102,7 +102,7 @@ export function compose(
 function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Composition['own'] {
   if (isImported(scenario) || scenario.cluster.streaming !== undefined) return 'board';
   if (hasReaders(scenario)) return 'reads';
-  return isPictured(subject) && !needsTide ? 'picture' : null;
+  return hasOwnPicture(subject) && !needsTide ? 'picture' : null;
 }
 
 /**
@@ -115,7 +115,7 @@ function drawsChosen(subject: Subject, frame: Frame | null, { changefeed }: UiSt
   return !hasTrait(subject, hasTarget ? 'downstream' : 'targets');
 }
 
-function hasSeenSorter({ view }: Staging, { sorter }: UiState): boolean {
+function hasSeenSorter({ view }: StoryDisplayOptions, { sorter }: UiState): boolean {
   return view === 'sorter' || sorter !== null;
 }
 
@@ -142,7 +142,7 @@ function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
  * Regions, so with a picture only the chart is brought back.
  */
 function hiddenByStaging(
-  { hides = [] }: Staging,
+  { hides = [] }: StoryDisplayOptions,
   state: UiState,
   shown: Composition['shown'],
 ): readonly Pane[] {
@@ -169,7 +169,7 @@ function hiddenOnPhone(state: UiState): readonly Pane[] {
   return pointedPane(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
 }
 
-function txnsOf(scenario: ScenarioDoc, staging: Staging, state: UiState, hasRoom: boolean) {
+function txnsOf(scenario: ScenarioDoc, staging: StoryDisplayOptions, state: UiState, hasRoom: boolean) {
   const txnStrip = hasRoom && state.opening === null ? txnStripOf(state) : null;
   const hasLocks = txnStrip !== null || staging.showsLocks === true;
   const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReaders(scenario);

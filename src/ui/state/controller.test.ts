@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { actAlone } from './act-alone.ts';
-import { loaded, settle, UNTIL_US } from './testing.ts';
+import { applyClick } from './act-alone.ts';
+import { loadedTestPage, settle, UNTIL_US } from './testing.ts';
 
 describe('Controller', () => {
   it('a pause while a run is being built takes back the wish to play it', async () => {
-    const { controller, store, scenario } = await loaded();
+    const { controller, store, scenario } = await loadedTestPage();
     const loading = controller.load(scenario, { at: null, selection: null, play: true });
     controller.pause();
     await loading;
@@ -14,19 +14,19 @@ describe('Controller', () => {
   });
 
   it.each([false, true])('a click continues an ended run, unless a pause follows it: %s', async (pauses) => {
-    const { controller, store, engine } = await loaded();
+    const { controller, store, engine } = await loadedTestPage();
     engine.end = 5_000;
     await controller.seek(engine.end);
     expect(controller.atEnd()).toBe(true);
     engine.end = UNTIL_US;
-    const acting = actAlone(controller, { do: 'kill', process: 'capture-a' });
+    const acting = applyClick(controller, { do: 'kill', process: 'capture-a' });
     if (pauses) controller.pause();
     await acting;
     expect(store.getState().playing).toBe(!pauses);
   });
 
   it('does not keep a script waiting for ever while a run plays that keeps the engine busy', async () => {
-    const { controller, host, engine } = await loaded();
+    const { controller, host, engine } = await loadedTestPage();
     engine.advance = () => new Promise(() => undefined);
     controller.play(100);
     await host.frame(20);
@@ -39,7 +39,7 @@ describe('Controller', () => {
   });
 
   it('says once that the sender of a link saw another run', async () => {
-    const { controller, host, store, engine, scenario } = await loaded();
+    const { controller, host, store, engine, scenario } = await loadedTestPage();
     controller.play(1);
     await host.frame(20);
     expect(store.getState().linkNote).toBeNull();
@@ -55,7 +55,7 @@ describe('Controller', () => {
   });
 
   it('moves the cursor by elapsed time times the rate', async () => {
-    const { controller, host, store } = await loaded();
+    const { controller, host, store } = await loadedTestPage();
     controller.play(0.5);
     await host.frame(20);
     expect(store.getState().cursor).toBe(10_000);
@@ -64,7 +64,7 @@ describe('Controller', () => {
   });
 
   it('asks the engine for nothing while the frame still holds', async () => {
-    const { controller, host, store, engine } = await loaded();
+    const { controller, host, store, engine } = await loadedTestPage();
     controller.play(0.01);
     // The playhead waits until the next caption has been looked for.
     await host.frame(20);
@@ -78,7 +78,7 @@ describe('Controller', () => {
   });
 
   it('never has two advances in flight', async () => {
-    const { controller, host, engine } = await loaded();
+    const { controller, host, engine } = await loadedTestPage();
     controller.play(1);
     for (let i = 0; i < 20; i++) await host.frame(16);
     expect(engine.advancingMost).toBe(1);
@@ -86,7 +86,7 @@ describe('Controller', () => {
   });
 
   it('requests no frame while paused', async () => {
-    const { controller, host } = await loaded();
+    const { controller, host } = await loadedTestPage();
     expect(host.requests).toBe(0);
     controller.play(1);
     await host.frame(16);
@@ -98,14 +98,14 @@ describe('Controller', () => {
   });
 
   it('does not leap after the page was hidden', async () => {
-    const { controller, host, store } = await loaded();
+    const { controller, host, store } = await loadedTestPage();
     controller.play(1);
     await host.frame(60_000);
     expect(store.getState().cursor).toBeLessThanOrEqual(100_000);
   });
 
   it('pauses at the end and plays again from the start', async () => {
-    const { controller, host, store, engine } = await loaded();
+    const { controller, host, store, engine } = await loadedTestPage();
     engine.end = 50_000;
     controller.play(1);
     for (let i = 0; i < 8; i++) await host.frame(16);
@@ -118,7 +118,7 @@ describe('Controller', () => {
   });
 
   it('keeps only the newest of many wishes to seek', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     engine.calls = [];
     await Promise.all([1, 2, 3, 4, 5].map((second) => controller.seek(second * 1_000_000)));
     expect(engine.calls.length).toBeLessThan(5);
@@ -127,7 +127,7 @@ describe('Controller', () => {
   });
 
   it('keeps seeks inside the run', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     await controller.seek(-5);
     expect(store.getState().cursor).toBe(0);
     await controller.seek(9e12);
@@ -135,7 +135,7 @@ describe('Controller', () => {
   });
 
   it('says a refusal in one line and changes nothing', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     engine.refuse = 'Region 6 has no neighbour to its right';
     const before = store.getState().frame;
     const done = await controller.actText('mergeRegion region=6');
@@ -145,7 +145,7 @@ describe('Controller', () => {
   });
 
   it('is not idle while a typed action waits for its parser', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     const acting = controller.actText('mergeRegion region=6');
     await controller.idle();
     expect(store.getState().versions.undo).toHaveLength(1);
@@ -153,13 +153,13 @@ describe('Controller', () => {
   });
 
   it('refuses text that is no action without asking the engine', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     expect((await controller.actText('splitRegoin region=1')).ok).toBe(false);
     expect(store.getState().toasts).toHaveLength(1);
   });
 
   it('shows React a new frame at most ten times a second while playing', async () => {
-    const { controller, host, store } = await loaded();
+    const { controller, host, store } = await loadedTestPage();
     const shown = new Set<unknown>();
     store.subscribe((state) => shown.add(state.shown));
     controller.play(1);
@@ -169,7 +169,7 @@ describe('Controller', () => {
   });
 
   it('tells what a thing is when the engine has no page for it', async () => {
-    const { controller, store } = await loaded();
+    const { controller, store } = await loadedTestPage();
     controller.select('az:az-2');
     await expect
       .poll(() => store.getState().inspection, { timeout: 30_000 })
@@ -177,7 +177,7 @@ describe('Controller', () => {
   });
 
   it('reports an engine that throws as a crash', async () => {
-    const { controller, engine, crashes } = await loaded();
+    const { controller, engine, crashes } = await loadedTestPage();
     engine.step = () => Promise.reject(new Error('missing peer'));
     await controller.step('event');
     expect(crashes).toHaveLength(1);
@@ -188,7 +188,7 @@ const S = 1_000_000;
 
 describe('a change of mind', () => {
   it('a pause takes back the wish to play again from the start', async () => {
-    const { controller, engine, host, store } = await loaded();
+    const { controller, engine, host, store } = await loadedTestPage();
     engine.end = 50_000;
     controller.play(1);
     for (let i = 0; i < 8; i++) await host.frame(16);
@@ -205,7 +205,7 @@ describe('a change of mind', () => {
   });
 
   it('a link reports its progress with every portion, and draws the run only on arrival', async () => {
-    const { controller, engine, store, scenario } = await loaded();
+    const { controller, engine, store, scenario } = await loadedTestPage();
     engine.portion = S;
     const [progress, drawn] = [new Set<number | undefined>(), new Set<number | undefined>()];
     store.subscribe(({ pendingSeek, frame }) => {
@@ -221,7 +221,7 @@ describe('a change of mind', () => {
   });
 
   it('a seek beyond what is computed goes in portions, and a newer wish ends it', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     engine.portion = S;
     await controller.seek(3 * S);
     expect(store.getState().cursor).toBe(3 * S);
@@ -240,7 +240,7 @@ describe('a change of mind', () => {
 
 describe('running until something happens', () => {
   it('goes on in portions until it does, and says by what', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     engine.metAt = 12_000;
     const met = controller.runUntil({ on: 'violation' });
     await Promise.resolve();
@@ -250,7 +250,7 @@ describe('running until something happens', () => {
   });
 
   it('ends with the run, on a pause, and when something else is wished', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     engine.end = 20_000;
     expect(await controller.runUntil({ on: 'violation' })).toMatchObject({ ok: false });
     expect(store.getState().waiting).toBeNull();
@@ -268,7 +268,7 @@ describe('running until something happens', () => {
   });
 
   it('hears what comes with the last moment of a run, though a portion of work ended in it', async () => {
-    const { controller, engine } = await loaded();
+    const { controller, engine } = await loadedTestPage();
     engine.end = Infinity;
     engine.at = UNTIL_US;
     engine.metAt = UNTIL_US + 10_000;
@@ -276,7 +276,7 @@ describe('running until something happens', () => {
   });
 
   it('steps to the next thing of the selection, and says when there is none', async () => {
-    const { controller, engine, store } = await loaded();
+    const { controller, engine, store } = await loadedTestPage();
     await controller.step('selection');
     expect(store.getState().toasts).toHaveLength(1);
     controller.select('region:1');

@@ -7,34 +7,34 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
-import { LIVES_FILTER } from '../../model/txn-lives.ts';
-import { openEndOf } from '../../scenario/document/continuation.ts';
+import { TXN_TIMELINE_FILTER } from '../../model/txn-lives.ts';
+import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
-import { chosenIn } from '../../scenario/link/choices.ts';
+import { nonDefaultChoices } from '../../scenario/link/choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { NO_ORIGIN } from '../../scenario/link/viewpoint.ts';
-import type { Changed, EngineCalls, Loaded, Refused } from '../../worker/protocol.ts';
+import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
 import { messageOf, processOf, refTo, regionOf, txnOf } from '../base/refs.ts';
 import { say, tell } from '../strings/index.ts';
-import { kindsToKeep } from '../subjects/for-story.ts';
-import { continuesIn, hasAuthoredFuture } from './continuation.ts';
-import { withRun, withWords } from './opening.ts';
-import type { Opening, RunViewpoint } from './opening.ts';
+import { traceKindsToKeep } from '../subjects/for-story.ts';
+import { continueModeOf, hasAuthoredCommandsAhead } from './continuation.ts';
+import { withRun, withNewTexts } from './opening.ts';
+import type { OpenRunRequest, RunViewpoint } from './opening.ts';
 import { fetchOriginal } from './original.ts';
 import { focusOf } from './frame-publisher.ts';
 import { isAtEnd, isMoving, PAUSED } from './playback.ts';
-import { EVERYTHING } from './questions.ts';
+import { BASE_TRACE_FILTER } from './questions.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
-import { BUDGET_TRAVEL_MS, Run } from './run.ts';
-import type { RunParts } from './run.ts';
+import { BUDGET_SEEK_CHUNK_MS, Run } from './run.ts';
+import type { RunServices } from './run.ts';
 import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
-import { isVarying } from './trade-off.ts';
-import { Turns } from './turns.ts';
-import type { Turn } from './turns.ts';
-import { stepped } from './versions.ts';
-import type { Commands, Step } from './versions.ts';
-import { awaitsPair } from './pair.ts';
+import { isComputingTradeOff } from './trade-off.ts';
+import { RequestQueue } from './turns.ts';
+import type { QueuedRequest } from './turns.ts';
+import { historyAfterEdit } from './versions.ts';
+import type { Commands, EditKind } from './versions.ts';
+import { awaitsBrokenRuleRuns } from './pair.ts';
 
 /** The time budget of the first chunk when a run is opened. It is long, so that the worker is not idle while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
@@ -56,13 +56,13 @@ export class Controller {
   retelling: Promise<unknown> = Promise.resolve();
 
   private readonly engine: EngineCalls;
-  private readonly turns: Turns;
+  private readonly turns: RequestQueue;
   private nextToast = 1;
 
-  constructor(private readonly parts: RunParts) {
+  constructor(private readonly parts: RunServices) {
     this.store = parts.store;
     this.engine = parts.engine;
-    this.turns = new Turns(parts.crashed, (working) => {
+    this.turns = new RequestQueue(parts.crashed, (working) => {
       if (working !== this.store.getState().working) this.store.setState({ working });
     });
     this.run = new Run(parts, this.turns);
@@ -75,7 +75,7 @@ export class Controller {
     scenario: ScenarioDoc,
     viewpoint: RunViewpoint & { play?: boolean },
     origin: LinkOrigin = NO_ORIGIN,
-  ): Promise<Result<Loaded>> {
+  ): Promise<Result<LoadReply>> {
     this.stop();
     const loaded = this.replace(async () => ok({ ...viewpoint, scenario, origin }));
     return viewpoint.play === true ? this.playAfter(loaded) : loaded;
@@ -83,20 +83,22 @@ export class Controller {
 
   /** Rebuilds the open run as `plan` says. The selection and all view choices are kept. */
   reopen(
-    plan: (state: UiState, at: SimTime) => Promise<Result<Omit<Opening, 'selection'>>>,
-  ): Promise<Result<Loaded>> {
+    plan: (state: UiState, at: SimTime) => Promise<Result<Omit<OpenRunRequest, 'selection'>>>,
+  ): Promise<Result<LoadReply>> {
     return this.replace(async (before, at) => {
       const planned = await plan(before, at);
       const state = this.store.getState();
-      return planned.ok ? ok({ ...planned.value, ...chosenIn(state), selection: state.selection }) : planned;
+      return planned.ok
+        ? ok({ ...planned.value, ...nonDefaultChoices(state), selection: state.selection })
+        : planned;
     });
   }
 
   /** Replaces the run with the one that `plan` derives from the current state and time. If that fails, the old run stays. */
   private async replace(
-    plan: (state: UiState, at: SimTime) => Promise<Result<Opening>>,
-  ): Promise<Result<Loaded>> {
-    const request = async (turn: Turn) => {
+    plan: (state: UiState, at: SimTime) => Promise<Result<OpenRunRequest>>,
+  ): Promise<Result<LoadReply>> {
+    const request = async (turn: QueuedRequest) => {
       const { run } = this;
       const planned = await plan(this.store.getState(), run.moment);
       const opened = planned.ok ? await this.open(turn, planned.value) : planned;
@@ -107,11 +109,11 @@ export class Controller {
     return orStopped(await this.turns.take(request, { overtakes: true }));
   }
 
-  private async open(turn: Turn, opening: Opening): Promise<Result<Loaded>> {
+  private async open(turn: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
     const { scenario, at, clicks, origin = NO_ORIGIN } = opening;
-    const to = Math.min(at ?? 0, openEndOf(scenario));
+    const to = Math.min(at ?? 0, interactiveEndOf(scenario));
     this.store.setState({ opening: { scenario, to } });
-    const loaded = await this.engine.load(scenario, origin.print, kindsToKeep(scenario), at ?? 0);
+    const loaded = await this.engine.load(scenario, origin.print, traceKindsToKeep(scenario), at ?? 0);
     if (!loaded.ok) {
       this.store.setState({ opening: null });
       return loaded;
@@ -238,7 +240,9 @@ export class Controller {
   async stepBack(): Promise<void> {
     await this.seekFound(async (engine) => {
       const before = (this.store.getState().frame?.at ?? 0) - 1;
-      return before < 0 ? null : ((await engine.trace({ ...EVERYTHING, before })).records.at(-1)?.at ?? 0);
+      return before < 0
+        ? null
+        : ((await engine.trace({ ...BASE_TRACE_FILTER, before })).records.at(-1)?.at ?? 0);
     });
   }
 
@@ -261,7 +265,7 @@ export class Controller {
       this.store.setState({ waiting: condition });
       try {
         do {
-          const moved = await this.engine.runUntil(condition, BUDGET_TRAVEL_MS);
+          const moved = await this.engine.runUntil(condition, BUDGET_SEEK_CHUNK_MS);
           this.run.pass(moved);
           if (moved.met !== null) return ok(moved.met);
           // Ask the engine whether the run is over: even at its last moment, events may still be due.
@@ -276,9 +280,9 @@ export class Controller {
   }
 
   /** Queues a single step. The run is paused, and the inspector then shows what the step has changed. */
-  private takeStep<T>(step: (turn: Turn) => Promise<T>): Promise<T | null> {
+  private takeStep<T>(step: (turn: QueuedRequest) => Promise<T>): Promise<T | null> {
     this.store.setState(PAUSED);
-    const request = (turn: Turn) => {
+    const request = (turn: QueuedRequest) => {
       this.keepInspection();
       return step(turn);
     };
@@ -295,7 +299,7 @@ export class Controller {
    * Carries out an action at the playhead. A refused action shows a toast and changes nothing. `click` is given for an action of the
    * user's.
    */
-  async act(action: Action, click?: ClickMode): Promise<Result<true, Refused>> {
+  async act(action: Action, click?: ClickMode): Promise<Result<true, RefusalReason>> {
     return orStopped(
       await this.turns.take(async () =>
         this.apply('edit', await this.engine.act(action, click && this.protecting(click))),
@@ -304,10 +308,10 @@ export class Controller {
   }
 
   /** Parses and carries out an action that the user has typed, such as `splitRegion region=3`. */
-  async actText(text: string): Promise<Result<true, Refused>> {
+  async actText(text: string): Promise<Result<true, RefusalReason>> {
     const request = async () => {
       const action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
-      const click: ClickMode = { keeps: 'script', continues: continuesIn(this.store.getState()) };
+      const click: ClickMode = { keeps: 'script', continues: continueModeOf(this.store.getState()) };
       return this.apply(
         'edit',
         action.ok ? await this.engine.act(action.value, this.protecting(click)) : action,
@@ -317,12 +321,15 @@ export class Controller {
   }
 
   private protecting(click: ClickMode): ClickMode {
-    return hasAuthoredFuture(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
+    return hasAuthoredCommandsAhead(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
   }
 
   /** Replaces the run's commands by those that `edit` returns when the request leaves the queue, and returns to the same moment. */
-  async rewrite(step: Step, edit: (state: UiState) => Result<Commands>): Promise<Result<true, Refused>> {
-    const request = async (turn: Turn): Promise<Result<true, Refused>> => {
+  async rewrite(
+    step: EditKind,
+    edit: (state: UiState) => Result<Commands>,
+  ): Promise<Result<true, RefusalReason>> {
+    const request = async (turn: QueuedRequest): Promise<Result<true, RefusalReason>> => {
       const { moment } = this.run;
       const edited = edit(this.store.getState());
       if (!edited.ok) return edited;
@@ -340,8 +347,8 @@ export class Controller {
       if (!edited.ok) return edited;
       const { value: scenario } = edited;
       const original = await fetchOriginal(scenario);
-      await this.engine.retell(scenario, kindsToKeep(scenario));
-      this.store.setState((state) => withWords(state, scenario, original));
+      await this.engine.retell(scenario, traceKindsToKeep(scenario));
+      this.store.setState((state) => withNewTexts(state, scenario, original));
       await this.run.travel(turn, this.run.moment);
       return edited;
     });
@@ -349,7 +356,7 @@ export class Controller {
     return orStopped(await retelling);
   }
 
-  private apply(step: Step, changed: Result<Changed, Refused>): Result<true, Refused> {
+  private apply(step: EditKind, changed: Result<EditReply, RefusalReason>): Result<true, RefusalReason> {
     if (!changed.ok) {
       this.toast('problem', changed.error);
       return changed;
@@ -364,7 +371,7 @@ export class Controller {
     this.run.publisher.take(changed.value, null);
     this.store.setState({
       commands,
-      versions: stepped(versions, step, { commands: former, newest }, commands),
+      versions: historyAfterEdit(versions, step, { commands: former, newest }, commands),
     });
     this.run.arrive();
     return ok(true);
@@ -399,7 +406,7 @@ export class Controller {
   async selectTxnOf({ request, until }: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
     const before = until ?? Math.floor(this.store.getState().cursor);
     const { records } = await this.engine.trace({
-      ...LIVES_FILTER,
+      ...TXN_TIMELINE_FILTER,
       kinds: ['txn.begun'],
       before,
       limit: 1_000,
@@ -433,7 +440,7 @@ export class Controller {
     this.refresh();
   }
 
-  toast(tone: 'info' | 'problem', text: Refused, leadsTo?: DesignId): void {
+  toast(tone: 'info' | 'problem', text: RefusalReason, leadsTo?: DesignId): void {
     const id = this.nextToast++;
     this.store.setState((state) => ({
       toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],
@@ -456,7 +463,10 @@ export class Controller {
     const patientUntil = host.now() + IDLE_WAIT_MS;
     for (;;) {
       while (this.turns.length > 0) await this.turns.settled();
-      const isBusy = this.run.isBusy || isVarying(this.store.getState()) || awaitsPair(this.store.getState());
+      const isBusy =
+        this.run.isBusy ||
+        isComputingTradeOff(this.store.getState()) ||
+        awaitsBrokenRuleRuns(this.store.getState());
       if (!isBusy || (isMoving(this.store.getState()) && host.now() > patientUntil)) return;
       await new Promise((resolve) => setTimeout(resolve, 10));
     }

@@ -1,13 +1,13 @@
 import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
-import { tellOnStage } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-words.ts';
 import { bytes, bytesPerS, count, shortTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { viewOf } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
-import { isTxn } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** The description of an entity: its accessible name, and the lines of its hover card. */
@@ -17,7 +17,7 @@ export interface Description {
 }
 
 /** Describes the faults on a network link; '' if it has none. */
-export function linkTrouble({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
+export function linkFaultText({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
   if (cut) return say.map.linkCut;
   const troubles: string[] = [];
   if (addUs > 0) troubles.push(say.map.linkSlow(formatDuration(addUs)));
@@ -59,7 +59,7 @@ function describePeer(frame: Frame, peer: PeerRow): Description {
 }
 
 /** Describes any entity that can be hovered or selected; null if the frame no longer has it. */
-export function describe(frame: Frame, ref: EntityRef): Description | null {
+export function describeEntity(frame: Frame, ref: EntityRef): Description | null {
   const colon = ref.indexOf(':');
   const kind = ref.slice(0, colon);
   const id = ref.slice(colon + 1);
@@ -77,7 +77,7 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
         lines: [
           `[${region.startWords}, ${region.endWords}) · epoch ${region.confVer}·${region.version}`,
           say.tide.keysLine(count(region.keys), region.writeQps.toFixed(region.writeQps < 10 ? 1 : 0)),
-          ...(region.cause === undefined ? [] : [tellOnStage(region.cause.says, frame)]),
+          ...(region.cause === undefined ? [] : [describeCause(region.cause.says, frame)]),
         ],
       };
     }
@@ -125,7 +125,7 @@ export function describe(frame: Frame, ref: EntityRef): Description | null {
       return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
     }
     case 'txn': {
-      const open = frame.transactions?.open.find((txn) => isTxn(txn, id));
+      const open = frame.transactions?.open.find((txn) => txnHasId(txn, id));
       const name = open?.name ?? (/^\d+$/.test(id) ? shortTs(Number(id) as Ts) : id);
       return { name: say.txn.spoken(name), lines: open === undefined ? [] : [tell(open.says)] };
     }
@@ -169,7 +169,7 @@ function describeLink(frame: Frame, id: string): Description {
     lines: [
       ...rows.map(
         (row) =>
-          `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkTrouble(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), count(row.messagesPerS))}`,
+          `${nameOf(row.from)} → ${nameOf(row.to)}: ${linkFaultText(row) || say.map.linkCarries(bytesPerS(row.bytesPerS), count(row.messagesPerS))}`,
       ),
       say.map.linkBill(usd(rows.reduce((sum, row) => sum + row.usdPerMonth, 0))),
     ],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import { refTo } from '../base/refs.ts';
-import { askDiagram } from './diagram.ts';
-import { INITIAL } from './store.ts';
+import { fetchDiagram } from './diagram.ts';
+import { INITIAL_UI_STATE } from './store.ts';
 import type { UiState } from './store.ts';
 
 /** A Raft append that was sent 40 ms before the playhead. */
@@ -17,9 +17,9 @@ async function drawn(state: Partial<UiState>, messages = [APPEND], cut = false) 
     const pending = messages.filter(({ dueAt }) => dueAt >= from);
     return { from, to, items: [], pending, notes: [], cut };
   };
-  const { from, to } = await askDiagram(
+  const { from, to } = await fetchDiagram(
     { spaceTime },
-    { ...INITIAL, cursor: 3_000_000, playing: false, ...state },
+    { ...INITIAL_UI_STATE, cursor: 3_000_000, playing: false, ...state },
   );
   return [from / 1_000, to / 1_000];
 }
@@ -52,6 +52,6 @@ test('it stops widening at the selected message, or where the piece is cut', asy
 
 test('the chart’s range or a chosen span is drawn as it is, and never before the run begins', async () => {
   expect(await drawn({ range: { from: 1_000, to: 5_000 } })).toEqual([1, 5]);
-  expect(await drawn({ diagram: { ...INITIAL.diagram, spanUs: 20_000 } })).toEqual([2_982, 3_002]);
+  expect(await drawn({ diagram: { ...INITIAL_UI_STATE.diagram, spanUs: 20_000 } })).toEqual([2_982, 3_002]);
   expect(await drawn({ playing: true, cursor: 1_000 })).toEqual([0, 60]);
 });

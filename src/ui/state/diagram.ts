@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { messageOf, regionOf } from '../base/refs.ts';
 import type { UiState } from './store.ts';
-import { narrowedTo } from './tools.ts';
+import { activeFilterRef } from './tools.ts';
 
 /** The time spans that the diagram of all messages can show. The longest exceeds a heartbeat interval on production timers. */
 export const SPANS_US: readonly SimTime[] = [
@@ -16,9 +16,12 @@ const LEAST_US = { paused: 10_000, playing: 60_000 };
 const AHEAD = 0.1;
 
 /** Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. */
-export async function askDiagram(engine: Pick<EngineCalls, 'spaceTime'>, state: UiState): Promise<SpaceTime> {
+export async function fetchDiagram(
+  engine: Pick<EngineCalls, 'spaceTime'>,
+  state: UiState,
+): Promise<SpaceTime> {
   const { diagram, cursor, playing, range } = state;
-  const region = regionOf(narrowedTo(state)) ?? 0;
+  const region = regionOf(activeFilterRef(state)) ?? 0;
   if (range !== null) return engine.spaceTime(range.from, range.to, region);
   const around = (spanUs: SimTime) => {
     const from = Math.max(0, Math.floor(cursor - spanUs * (1 - AHEAD)));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RaftMessageRow } from '../../model/journal.ts';
-import { Exchanges } from './exchanges.ts';
+import { MessageExchanges } from './exchanges.ts';
 
 describe('a column’s messages', () => {
   const LIFE_US = 100_000;
@@ -20,7 +20,7 @@ describe('a column’s messages', () => {
     sent('append reply', 'b', 'a', 11_500),
   ];
   const labelsAt = (rows: readonly RaftMessageRow[], now: number) =>
-    new Exchanges()
+    new MessageExchanges()
       .update(rows, now, LIFE_US)
       .flatMap(({ label, to, progress }) => (progress < 1 ? [`${label} ${to}`] : []));
 

@@ -7,7 +7,7 @@ const VISIBLE_MS = 460;
 /** With reduced motion, a message arrow stands still for this many real milliseconds, so that it can be read. */
 const STANDING_MS = 1_100;
 /** How much message history is needed to find what each column shows, in multiples of an arrow's display time. */
-export const HISTORY_LIVES = 5;
+export const HISTORY_ARROW_DURATIONS = 5;
 /** Requests sent within this time count as one broadcast: a leader sends to all its followers in one iteration of its loop. */
 const TOGETHER_US = 300;
 
@@ -20,11 +20,11 @@ export interface Arrow extends RaftMessageRow {
 }
 
 /** Returns the simulated time for which a message is drawn, so that the eye can follow it at this playback speed. */
-export function lifeOf(rate: number, reducedMotion: boolean): number {
+export function arrowDurationUs(rate: number, reducedMotion: boolean): number {
   return (reducedMotion ? STANDING_MS : VISIBLE_MS) * 1_000 * rate;
 }
 
-export function kindOf(label: string): MessageKind {
+export function messageKindOf(label: string): MessageKind {
   if (/vote|campaign|TransferLeader/.test(label)) return 'vote';
   return /append|broadcast|snapshot/.test(label) ? 'append' : 'heartbeat';
 }
@@ -34,7 +34,7 @@ export function isReply(label: string): boolean {
 }
 
 const RANKS: Readonly<Record<MessageKind, number>> = { heartbeat: 0, append: 1, vote: 2 };
-const rankOf = ({ label }: RaftMessageRow): number => RANKS[kindOf(label)];
+const rankOf = ({ label }: RaftMessageRow): number => RANKS[messageKindOf(label)];
 
 interface Exchange {
   /** One sender's request to each of its peers. */
@@ -49,12 +49,12 @@ interface Exchange {
  * then their replies. A Region shows one such exchange at a time, votes before appends before heartbeats. All times are simulated, so a
  * paused page and a video show the same as a playing run.
  */
-export class Exchanges {
+export class MessageExchanges {
   private readonly shown = new Map<RegionId, Exchange>();
   private lastAt = -Infinity;
 
   update(delivered: readonly RaftMessageRow[], now: SimTime, lifeUs: number): Arrow[] {
-    if (now < this.lastAt || now - this.lastAt > HISTORY_LIVES * lifeUs) this.shown.clear();
+    if (now < this.lastAt || now - this.lastAt > HISTORY_ARROW_DURATIONS * lifeUs) this.shown.clear();
     this.lastAt = now;
     const byRegion = new Map<RegionId, RaftMessageRow[]>();
     for (const row of delivered) {

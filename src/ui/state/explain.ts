@@ -2,18 +2,18 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import type { Controller } from './controller.ts';
-import { framedLesson } from './lesson.ts';
+import { openLessonOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { withTool } from './tools.ts';
 
 /** True if a waterfall chart can be opened. It needs the dock, which a lesson's frame and the screen of a broken rule lack. */
-export function canExplain(state: UiState): boolean {
-  return framedLesson(state) === null && brokenRuleOf(state.screen) === null;
+export function canOpenWaterfall(state: UiState): boolean {
+  return openLessonOf(state) === null && brokenRuleOf(state.screen) === null;
 }
 
 /** Selects a write or a lag, and opens its waterfall chart in the inspector. */
-export function explain(controller: Controller, ref: EntityRef): void {
+export function openWaterfall(controller: Controller, ref: EntityRef): void {
   controller.pause();
   controller.store.setState(withTool('inspector'));
   controller.select(ref);
@@ -21,7 +21,7 @@ export function explain(controller: Controller, ref: EntityRef): void {
 
 export async function explainSlowestWrite(controller: Controller, from: SimTime, to: SimTime): Promise<void> {
   const write = await controller.ask((engine) => engine.slowestWrite(from, to));
-  if (write !== null) explain(controller, refTo.write(write));
+  if (write !== null) openWaterfall(controller, refTo.write(write));
 }
 
 /** Opens the waterfall chart of the worst lag in a time range: of the changefeed or view `only`, or of any if that is null. */
@@ -32,5 +32,5 @@ export async function explainWorstLag(
   only: string | null,
 ): Promise<void> {
   const lag = await controller.ask((engine) => engine.worstLag(from, Math.floor(to), only));
-  if (lag !== null) explain(controller, refTo.lag(lag));
+  if (lag !== null) openWaterfall(controller, refTo.lag(lag));
 }

@@ -1,17 +1,17 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Moved } from '../../worker/protocol.ts';
+import type { AdvanceReply } from '../../worker/protocol.ts';
 import { messageOf, txnOf } from '../base/refs.ts';
 import type { Host } from './page-host.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
-import { framedLesson } from './lesson.ts';
+import { openLessonOf } from './lesson.ts';
 
 /** The interval between updates of React's text and numbers: quick enough to follow, slow enough to read. */
 const SHOWN_EVERY_MS = 200;
 /** The shorter update interval, every fourth frame at 60 Hz, used while the eye follows something that React draws. */
-export const FOLLOWED_EVERY_MS = 60;
+export const FAST_UPDATE_MS = 60;
 /** The achieved playback speed is measured over this much real time. */
 const RATE_OVER_MS = 1_000;
 
@@ -35,7 +35,7 @@ export class FramePublisher {
    * Puts the engine's answer into the store. `target` is the wanted playhead, clamped to the frame's validity; null means the frame's own
    * time.
    */
-  take(moved: Moved, target: SimTime | null): void {
+  take(moved: AdvanceReply, target: SimTime | null): void {
     const { frame, newest, keyframeAt, marks, tryNext, differsFrom } = moved;
     const cursor =
       target === null ? frame.at : Math.min(Math.max(target, frame.at), Math.max(frame.at, frame.validUntil));
@@ -86,7 +86,7 @@ export class FramePublisher {
  */
 function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
   const isAwaited = frame !== shown && rateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
-  return isAwaited || framedLesson({ lesson }) !== null ? FOLLOWED_EVERY_MS : SHOWN_EVERY_MS;
+  return isAwaited || openLessonOf({ lesson }) !== null ? FAST_UPDATE_MS : SHOWN_EVERY_MS;
 }
 
 /**

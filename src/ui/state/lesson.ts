@@ -3,11 +3,11 @@ import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Question } from '../../scenario/library/lessons/questions.ts';
-import type { Stop } from '../../scenario/library/lessons/step.ts';
-import type { Panes } from '../../scenario/library/staging.ts';
-import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
-import type { Stretch } from '../narration/pace.ts';
-import { writtenTimesOf } from '../narration/reading.ts';
+import type { LessonStop } from '../../scenario/library/lessons/step.ts';
+import type { PaneOptions } from '../../scenario/library/staging.ts';
+import { nonDefaultChoices, type PartialChoices } from '../../scenario/link/choices.ts';
+import type { SpeedRange } from '../narration/pace.ts';
+import { writtenCaptionTimes } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
@@ -16,9 +16,9 @@ import type { UiState } from './store.ts';
 export interface Lesson {
   readonly run: ScenarioDoc;
   /** The lesson's stops. A stop that waits for an event must be one of the run's captions. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly LessonStop[];
   readonly times: CaptionTimes;
-  readonly panes: Panes;
+  readonly panes: PaneOptions;
   /**
    * True if the lesson is made from a run's captions alone. The lessons of a course's path also choose their panes, and which actions their
    * buttons name.
@@ -35,14 +35,14 @@ export interface Lesson {
   readonly move: { readonly to: number; readonly isUnsure?: true } | null;
   /** A token for the newest press of a Your turn switch, compared by identity; null while the run rests at its stop. */
   readonly press: object | null;
-  readonly pace: readonly Stretch[];
+  readonly pace: readonly SpeedRange[];
   readonly question?: Question;
   /** True while the lesson's question is shown instead of the stop's sentence. */
   readonly isAsking: boolean;
   /** The option that the reader chose, until they leave the stop that reveals the answer. */
   readonly guess: string | null;
   /** The view choices that the lesson's author had made. */
-  readonly chosen?: Chosen;
+  readonly chosen?: PartialChoices;
   /** True if the lesson is a design's last step, whose last button opens the full page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
@@ -54,7 +54,7 @@ export interface Lesson {
 }
 
 /** A lesson's stop with its time. While `isKnown` is false, `at` is only the earliest time at which the stop can come. */
-export interface TimedStop extends Stop {
+export interface TimedStop extends LessonStop {
   readonly at: SimTime;
   readonly isKnown: boolean;
 }
@@ -65,7 +65,7 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
   return {
     run,
     stops,
-    times: writtenTimesOf(run),
+    times: writtenCaptionTimes(run),
     panes,
     isFromCaptions: given.stops === undefined,
     isOpen: true,
@@ -79,14 +79,14 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
 }
 
 /** Makes a lesson from a run's captions, with the view choices of its author. */
-export function authoredLesson(run: ScenarioDoc, chosen: Chosen): Lesson {
+export function authoredLesson(run: ScenarioDoc, chosen: PartialChoices): Lesson {
   const lesson = lessonOf(run);
   const { stageView: view } = chosen;
-  return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: chosenIn(chosen) };
+  return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: nonDefaultChoices(chosen) };
 }
 
 /** Returns the lesson set to move to the stop that a link names, so that no other stop's sentence is shown first. */
-export function headingFor(lesson: Lesson, stop: number): Lesson {
+export function lessonMovingTo(lesson: Lesson, stop: number): Lesson {
   const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
   return { ...lesson, index, move: { to: index } };
 }
@@ -106,30 +106,30 @@ export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
 }
 
 /** Returns the stops that are known to be left out, because their events never happen. */
-export function missedStops(lesson: Lesson): Stop[] {
+export function missedStops(lesson: Lesson): LessonStop[] {
   const found = new Set(stopsOf(lesson).map(({ id }) => id));
   return lesson.stops.filter(({ id }) => !found.has(id));
 }
 
 /** Returns the stop whose sentence is shown; undefined while an event may still change which stop a link means. */
-export function toldStop(lesson: Lesson): TimedStop | undefined {
+export function shownStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson).slice(0, lesson.index + 1);
   return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
 }
 
 /** Returns the index of the stop after which the lesson's question is asked; negative without a question. */
-export function askingStop(lesson: Lesson): number {
+export function questionStopIndex(lesson: Lesson): number {
   return stopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
 }
 
 /** Returns the stop that decides what is drawn. During a move that is the target stop, so that what it reveals is already visible. */
-export function stagedStop(lesson: Lesson): TimedStop | undefined {
+export function drawnStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson);
   return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];
 }
 
 /** Returns the lesson if its frame fills the screen; null if the story view is shown instead. */
-export function framedLesson({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
+export function openLessonOf({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
   return lesson?.isOpen === true ? lesson : null;
 }
 
@@ -143,7 +143,7 @@ export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<
 }
 
 /** Returns the lesson closed at time `at`, as after Show everything. Back to the lesson then leads to the last stop up to that time. */
-export function closedAt(lesson: Lesson, at: SimTime): Lesson {
+export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
   const index = Math.max(
     0,
     stopsOf(lesson).findLastIndex((stop) => stop.isKnown && stop.at <= at),
@@ -161,7 +161,7 @@ export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): 
   });
 }
 
-export function isUntouched(run: ScenarioDoc, { scenario, commands }: UiState): boolean {
+export function isRunUnchanged(run: ScenarioDoc, { scenario, commands }: UiState): boolean {
   return scenario === run && samePlain(commands, run.commands);
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { flightRow, testFrame } from '../base/testing.ts';
-import { messageBeside } from './messages.ts';
+import { adjacentMessage } from './messages.ts';
 
 const frame = {
   ...testFrame(),
@@ -16,7 +16,7 @@ it('goes through the messages in the order in which they arrive, round and round
   const way = (by: 1 | -1, from: string | null): string[] => {
     const seen: string[] = [];
     for (let i = 0, at = from; i < 4; i++) {
-      at = messageBeside(frame, at, by);
+      at = adjacentMessage(frame, at, by);
       seen.push(at ?? '');
     }
     return seen;
@@ -28,6 +28,6 @@ it('goes through the messages in the order in which they arrive, round and round
 });
 
 it('passes over families that are hidden, and finds nothing where nothing flies', () => {
-  expect(messageBeside(frame, null, 1, ['pd'])).toBe('message:6');
-  expect(messageBeside({ ...frame, flights: [] }, null, 1)).toBeNull();
+  expect(adjacentMessage(frame, null, 1, ['pd'])).toBe('message:6');
+  expect(adjacentMessage({ ...frame, flights: [] }, null, 1)).toBeNull();
 });

@@ -9,7 +9,7 @@ import type { UiState } from './store.ts';
 import { showTool } from './tools.ts';
 
 /** The clickable area of a message arrow on the paused stage: `box`, between two rows of cells, and the line `path`. */
-export interface ArrowSpot {
+export interface ArrowHitArea {
   readonly key: string;
   readonly message: RaftMessageRow;
   readonly box: Rect;
@@ -33,20 +33,20 @@ export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Fr
  * If a drawn message has already arrived, queues a seek back to when it was in flight, but not to before a command issued during the
  * flight.
  */
-export function returnToFlight(controller: Controller, seq: number | null): void {
+export function seekToMessageFlight(controller: Controller, seq: number | null): void {
   const { arrows, cursor, commands } = controller.store.getState();
   const drawn = arrows.find(({ message }) => message.seq === seq)?.message;
   if (drawn !== undefined && drawn.dueAt <= cursor)
     void controller.seek(Math.max(drawn.sentAt, commands.findLast(({ at }) => at < drawn.dueAt)?.at ?? 0));
 }
 
-export function openArrow(controller: Controller, { key, message }: ArrowSpot): void {
+export function openArrow(controller: Controller, { key, message }: ArrowHitArea): void {
   controller.select(refTo.message(message.seq));
   controller.store.setState({ openArrow: key });
 }
 
 /** Opens the card of the stage's next or previous message arrow. Returns false if no arrow is drawn. */
-export function openArrowBeside(controller: Controller, by: 1 | -1): boolean {
+export function openAdjacentArrow(controller: Controller, by: 1 | -1): boolean {
   const { arrows, openArrow: open } = controller.store.getState();
   const at = arrows.findIndex(({ key }) => key === open);
   const next = arrows.at(at < 0 ? Math.min(0, by) : (at + by) % arrows.length);
@@ -55,7 +55,7 @@ export function openArrowBeside(controller: Controller, by: 1 | -1): boolean {
 }
 
 /** Returns the in-flight message after or before the selected one, in order of arrival; null if none is drawn. */
-export function messageBeside(
+export function adjacentMessage(
   frame: Frame,
   selection: EntityRef | null,
   by: 1 | -1,
@@ -77,9 +77,9 @@ export async function selectMessage(controller: Controller, by: 1 | -1): Promise
   controller.pause();
   // The arrows are known once the paused stage is painted.
   if (playing && tool === null) await controller.idle().then(() => new Promise(requestAnimationFrame));
-  if (tool === null && openArrowBeside(controller, by)) return;
+  if (tool === null && openAdjacentArrow(controller, by)) return;
   const { frame, selection, familiesOff } = controller.store.getState();
-  const found = frame === null ? null : messageBeside(frame, selection, by, familiesOff);
+  const found = frame === null ? null : adjacentMessage(frame, selection, by, familiesOff);
   if (found === null) {
     controller.toast('info', say.map.noMessages);
     return;

@@ -39,6 +39,6 @@ export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>
 }
 
 /** Shows what breaks without `rule`; null returns to the run. */
-export function showBroken(store: UiStore, rule: string | null): void {
+export function showBrokenRule(store: UiStore, rule: string | null): void {
   store.setState(({ screen }) => ({ screen: withBrokenRule(screen, rule) }));
 }

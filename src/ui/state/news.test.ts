@@ -3,11 +3,11 @@ import type { Frame } from '../../model/frame.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { testFrame } from '../base/testing.ts';
-import { inOneBreath, newsBetween } from './news.ts';
-import type { News } from './news.ts';
+import { joinAnnouncements, announcementsBetween } from './news.ts';
+import type { Announcement } from './news.ts';
 
 const words = (before: Frame, after: Frame, marks: readonly MarkRow[] = [], known: readonly MarkRow[] = []) =>
-  newsBetween({ frame: before, marks: known }, { frame: after, marks }).map((one) => one.words);
+  announcementsBetween({ frame: before, marks: known }, { frame: after, marks }).map((one) => one.words);
 
 const START = testFrame();
 const LATER: Frame = { ...START, at: START.at + 1_000_000 };
@@ -45,7 +45,7 @@ describe('news', () => {
     const held: Frame = { ...START, checks: [check] };
     const outcome = outcomeWith({ result: 'broken', safety: { judged: 1, violated: ['c'], noticed: [] } });
     const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated', outcome };
-    const news = newsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
+    const news = announcementsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(news).toEqual([
       { weight: 'urgent', words: 'Violated: Leaders are single.' },
       { weight: 'major', words: 'The run has ended: Guarantee broken.' },
@@ -58,17 +58,17 @@ describe('news', () => {
     expect(words(START, START, [done])).toEqual(['kill store-1.']);
     expect(words(START, START, [done], [done])).toEqual([]);
     const refused: MarkRow = { ...done, kind: 'refused', says: 'store-1 is already down' };
-    expect(newsBetween({ frame: START, marks: [] }, { frame: START, marks: [refused] })).toEqual([
+    expect(announcementsBetween({ frame: START, marks: [] }, { frame: START, marks: [refused] })).toEqual([
       { weight: 'urgent', words: 'store-1 is already down.' },
     ]);
   });
 
   it('keeps what was done and the newest changes when too much has waited', () => {
-    const minor = (letter: string): News => ({ weight: 'minor', words: `${letter}.` });
+    const minor = (letter: string): Announcement => ({ weight: 'minor', words: `${letter}.` });
     const changes = ['a', 'b', 'c', 'd'].map(minor);
-    const action: News = { weight: 'major', words: 'put.' };
-    expect(inOneBreath(changes)).toBe('a. b. c. d.');
-    expect(inOneBreath([...changes, action])).toBe('c. d. put. And 2 more.');
-    expect(inOneBreath([action, ...changes])).toBe('put. c. d. And 2 more.');
+    const action: Announcement = { weight: 'major', words: 'put.' };
+    expect(joinAnnouncements(changes)).toBe('a. b. c. d.');
+    expect(joinAnnouncements([...changes, action])).toBe('c. d. put. And 2 more.');
+    expect(joinAnnouncements([action, ...changes])).toBe('put. c. d. And 2 more.');
   });
 });

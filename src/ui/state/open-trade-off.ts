@@ -1,10 +1,10 @@
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { PAUSED } from './playback.ts';
-import type { TradeOff, TradeOffParts } from './trade-off.ts';
+import type { TradeOff, TradeOffServices } from './trade-off.ts';
 
 /** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is on the stage. */
 export async function openTradeOff(
-  parts: TradeOffParts,
+  parts: TradeOffServices,
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
   const { store, controller, engine } = parts;

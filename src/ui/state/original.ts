@@ -1,5 +1,5 @@
-import { clickIndexes } from '../../scenario/document/commands.ts';
-import type { Original } from '../../scenario/document/commands.ts';
+import { addedCommandIndexes } from '../../scenario/document/commands.ts';
+import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
@@ -9,7 +9,10 @@ import type { UiState } from './store.ts';
  * Returns the scenario as it was before the user's changes. The opening story is returned directly, so that it plays before the library is
  * fetched.
  */
-export async function fetchOriginal(scenario: ScenarioDoc, clicks?: readonly number[]): Promise<Original> {
+export async function fetchOriginal(
+  scenario: ScenarioDoc,
+  clicks?: readonly number[],
+): Promise<OriginalScenario> {
   if (scenario === aStoreDies) return scenario;
   return (await import('../../scenario/library/original.ts')).originalOf(scenario, clicks);
 }
@@ -19,5 +22,5 @@ export function clicksOf({
   original,
   commands,
 }: Pick<UiState, 'original' | 'commands'>): Pick<Viewpoint, 'clicks'> {
-  return original === null ? {} : { clicks: clickIndexes(commands, original) };
+  return original === null ? {} : { clicks: addedCommandIndexes(commands, original) };
 }

@@ -2,12 +2,12 @@ import { waitsOf } from '../../model/cause.ts';
 import type { Wait } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatMoment } from '../../model/time.ts';
-import { isOfDisaster } from '../../model/verdict.ts';
+import { isDisasterDamage } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
 
 /** Returns the run's result in a few words. At time 0 it says that the run has not begun, rather than that its guarantees hold. */
-export function resultWords(outcome: Outcome): string {
+export function resultLabel(outcome: Outcome): string {
   const { result, atMs, safety } = outcome;
   const wait = badgeWait(outcome);
   const words = say.outcome;
@@ -24,7 +24,7 @@ export function badgeWait(outcome: Outcome): Wait | undefined {
 /** Returns a caveat's title: its kind, and the action that caused it. */
 export function caveatTitle({ kind, cause, says }: Caveat): string {
   if (kind === 'not-judged') return say.header.notJudged;
-  const damage = isOfDisaster(says) ? say.header.lostInDisaster : say.header.damage;
+  const damage = isDisasterDamage(says) ? say.header.lostInDisaster : say.header.damage;
   return cause === null
     ? damage
     : `${damage} · ${say.header.causedAt(formatMoment(cause.at))} · ${tell(cause.says)}`;

@@ -3,21 +3,21 @@ import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { actAlone } from './act-alone.ts';
+import { applyClick } from './act-alone.ts';
 import { redo, removeCommand, undo } from './command-edits.ts';
 import { rerun } from './rerun.ts';
 import { NO_RUN } from './run-state.ts';
-import { loaded, NO_SERIES, settle } from './testing.ts';
+import { loadedTestPage, NO_SERIES, settle } from './testing.ts';
 
 const S = 1_000_000;
 const START = { at: null, selection: null };
 const put = (key: string): Action => ({ do: 'put', key, value: '1' });
 
-type TestPage = Awaited<ReturnType<typeof loaded>>;
+type TestPage = Awaited<ReturnType<typeof loadedTestPage>>;
 
 /** Returns a test page whose seeks take one chunk for each simulated second. */
 async function slowPage(): Promise<TestPage> {
-  const page = await loaded();
+  const page = await loadedTestPage();
   page.engine.portion = S;
   return page;
 }
@@ -30,7 +30,7 @@ const REQUESTS = {
   step: ({ controller }) => controller.step('event'),
   act: ({ controller }, n) => controller.act(put(`k${n}`)),
   type: ({ controller }, n) => controller.actText(`put key=t${n} value=1`),
-  click: ({ controller }, n) => actAlone(controller, put(`c${n}`)),
+  click: ({ controller }, n) => applyClick(controller, put(`c${n}`)),
   undo: ({ controller }) => undo(controller),
   redo: ({ controller }) => redo(controller),
   rate: async ({ controller }, n) => controller.setRate(n + 1),
@@ -130,7 +130,7 @@ it('a prepared run does not outlast the run that asked for it', async () => {
 });
 
 it('a late answer about a run that was left is dropped', async () => {
-  const { controller, store, engine, scenario } = await loaded();
+  const { controller, store, engine, scenario } = await loadedTestPage();
   const answers: (() => void)[] = [];
   engine.series = () => new Promise((resolve) => answers.push(() => resolve(NO_SERIES)));
   controller.refresh();

@@ -1,5 +1,5 @@
-import { clickIndexes } from '../../scenario/document/commands.ts';
-import type { PathPlace } from '../../scenario/library/paths.ts';
+import { addedCommandIndexes } from '../../scenario/document/commands.ts';
+import type { PathStepRef } from '../../scenario/library/paths.ts';
 import type { Address } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
@@ -8,10 +8,10 @@ import type { Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { EngineCalls, SpareEngine } from '../../worker/protocol.ts';
-import { say, speak, storeLanguage } from '../strings/index.ts';
+import { say, loadLanguage, storeLanguage } from '../strings/index.ts';
 import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
-import { resolveTheme, storeChoice } from '../theme/theme.ts';
+import { resolveTheme, storeThemeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
 import { isReadersTurn } from './lesson.ts';
 import { fetchOriginal } from './original.ts';
@@ -29,7 +29,7 @@ export interface Page {
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
   /** Opens SQLite, which is fetched on demand, with the rows of a simulated database. The caller closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
-  openStep(place: PathPlace, stop?: number): void;
+  openStep(place: PathStepRef, stop?: number): void;
   /** Opens the lesson about the first screen. */
   explainScreen(): void;
   openStory(id: string): void;
@@ -85,7 +85,7 @@ export async function makeLink(
   const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
   const runner = store.getState().tradeOff?.runner;
   const scenario = runner?.scenario ?? (await engine.document());
-  const clicks = clickIndexes(
+  const clicks = addedCommandIndexes(
     scenario.commands,
     store.getState().original ?? (await fetchOriginal(scenario)),
   );
@@ -98,13 +98,13 @@ export async function makeLink(
 export function applyTheme(store: UiStore, choice: ThemeChoice, keep: boolean): void {
   const theme = resolveTheme(choice);
   document.documentElement.dataset['theme'] = theme;
-  if (keep) storeChoice(choice);
+  if (keep) storeThemeChoice(choice);
   store.setState({ themeChoice: choice, theme });
 }
 
 /** Switches the page to `language`. With `keep`, the choice is saved for the next visit. */
 export async function applyLanguage(store: UiStore, language: Language, keep: boolean): Promise<void> {
-  await speak(language);
+  await loadLanguage(language);
   if (keep) storeLanguage(language);
   store.setState({ language });
 }

@@ -19,7 +19,7 @@ interface Pasted {
 }
 
 /** The store of what the user has pasted or dropped about a real cluster. It lasts as long as the page and is saved nowhere. */
-export const pasted = createStore<Pasted>(() => ({
+export const pastedClusterStore = createStore<Pasted>(() => ({
   readings: [],
   waiting: 0,
   zoneLabel: null,
@@ -32,15 +32,15 @@ let example: Reading | null = null;
 
 export function addExample(name: string): void {
   example = readText(name, exampleText());
-  pasted.setState({ readings: [example] });
+  pastedClusterStore.setState({ readings: [example] });
 }
 
 /** Reads the files and adds them in one update, so that the facts of a large cluster are computed once. */
 export async function addFiles(files: readonly File[]): Promise<void> {
-  pasted.setState(({ waiting }) => ({ waiting: waiting + files.length }));
+  pastedClusterStore.setState(({ waiting }) => ({ waiting: waiting + files.length }));
   const added: Reading[] = [];
   for (const file of files) added.push(await readingOf(file));
-  pasted.setState(({ readings, waiting }) => ({
+  pastedClusterStore.setState(({ readings, waiting }) => ({
     readings: [...readings.filter((each) => each !== example), ...added],
     waiting: waiting - files.length,
   }));

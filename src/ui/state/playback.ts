@@ -1,15 +1,15 @@
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Moved } from '../../worker/protocol.ts';
+import type { AdvanceReply } from '../../worker/protocol.ts';
 import { flushPaints } from '../base/paint-queue.ts';
-import { playOn } from '../narration/pace.ts';
+import { advancePlayhead } from '../narration/pace.ts';
 import type { FramePublisher } from './frame-publisher.ts';
-import type { Questions } from './questions.ts';
+import type { PaneQueries } from './questions.ts';
 import type { RunStore } from './run-store.ts';
-import type { RunParts } from './run.ts';
+import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
 import type { StoryTracker } from './story-tracker.ts';
-import type { Turns } from './turns.ts';
+import type { RequestQueue } from './turns.ts';
 
 /** Worker time per animation frame: leaves room for painting at 60 Hz. */
 const BUDGET_MS = 10;
@@ -30,11 +30,11 @@ export function isMoving({ playing, isScrubbing }: UiState): boolean {
   return playing && !isScrubbing;
 }
 
-interface Parts extends Pick<RunParts, 'engine' | 'host' | 'crashed'> {
+interface Parts extends Pick<RunServices, 'engine' | 'host' | 'crashed'> {
   readonly store: RunStore;
-  readonly turns: Turns;
+  readonly turns: RequestQueue;
   readonly publisher: FramePublisher;
-  readonly questions: Questions;
+  readonly questions: PaneQueries;
   readonly story: StoryTracker;
 }
 
@@ -86,7 +86,7 @@ export class Playback {
     if (isRecording && now === this.lastTick) return;
     const elapsed = Math.min(isRecording ? Infinity : LONGEST_FRAME_MS, now - this.lastTick);
     this.lastTick = now;
-    const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
+    const target = Math.min(untilUs, advancePlayhead(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
       // Paint the previous move first. Otherwise both moves would share one paint, and the next frame would have none.
       flushPaints();
@@ -112,7 +112,7 @@ export class Playback {
       const { watch } = this;
       const usualMs = this.isBehind ? BUDGET_BEHIND_MS : BUDGET_MS;
       const budgetMs = isRecording ? BUDGET_RECORDING_MS : usualMs;
-      const moved: Moved & { readonly met?: string | null } = await (watch === null
+      const moved: AdvanceReply & { readonly met?: string | null } = await (watch === null
         ? engine.advance(Math.floor(target), budgetMs)
         : engine.runUntil(watch.condition, budgetMs, Math.floor(target)));
       this.isBehind = moved.frame.at < Math.floor(target);

@@ -1,5 +1,5 @@
 import type { Pane } from '../../scenario/library/staging.ts';
-import { stagedStop } from './lesson.ts';
+import { drawnStop } from './lesson.ts';
 import type { UiState } from './store.ts';
 
 /** Maps references to the pane of the plain stage that draws them. The first match counts. */
@@ -13,6 +13,6 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
 
 /** Returns the pane of the stage that the open lesson's stop points at; null if the stop points into a picture, or at nothing. */
 export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
-  const points = lesson?.isOpen === true ? (stagedStop(lesson)?.points ?? '') : '';
+  const points = lesson?.isOpen === true ? (drawnStop(lesson)?.points ?? '') : '';
   return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;
 }

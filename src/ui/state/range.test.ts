@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
-import { askRangeTable } from './range.ts';
+import { fetchRangeTable } from './range.ts';
 
 /** An engine whose playhead stands at 50. */
 const ENGINE = {
@@ -9,12 +9,12 @@ const ENGINE = {
 };
 
 test('a range is compared with as much time before it as was measured of it', async () => {
-  expect(await askRangeTable(ENGINE, { from: 40, to: 70 })).toEqual({
+  expect(await fetchRangeTable(ENGINE, { from: 40, to: 70 })).toEqual({
     selected: { from: 40, to: 50 },
     before: { from: 30, to: 39 },
   });
 });
 
 test('a range at the start of the run is compared with nothing', async () => {
-  expect((await askRangeTable(ENGINE, { from: 0, to: 20 })).before).toBeNull();
+  expect((await fetchRangeTable(ENGINE, { from: 0, to: 20 })).before).toBeNull();
 });

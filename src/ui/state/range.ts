@@ -18,7 +18,7 @@ export async function zoomTo(controller: Controller, zoom: TimeRange | null): Pr
   await controller.seek(zoom.to);
 }
 
-export async function askRangeTable(
+export async function fetchRangeTable(
   engine: Pick<EngineCalls, 'measureRange'>,
   range: TimeRange,
 ): Promise<RangeTable> {

@@ -7,7 +7,7 @@ export const RATES: readonly number[] = [
 export const RATE_MAX = 100;
 
 /** Index of the listed speed nearest to `rate` on a logarithmic scale. */
-export function nearestRate(rate: number): number {
+export function nearestRateIndex(rate: number): number {
   let best = 0;
   let bestDistance = Infinity;
   RATES.forEach((candidate, index) => {
@@ -21,6 +21,6 @@ export function nearestRate(rate: number): number {
 }
 
 export function stepRate(rate: number, by: number): number {
-  const index = Math.min(RATES.length - 1, Math.max(0, nearestRate(rate) + by));
+  const index = Math.min(RATES.length - 1, Math.max(0, nearestRateIndex(rate) + by));
   return RATES[index] ?? rate;
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { WHY } from '../../scenario/link/viewpoint.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
 import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
-import { ruleAfter, ruleFor } from './rules.ts';
+import { ruleAfter, ruleToExplain } from './rules.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 
 test('"Next rule" visits every rule that can be broken, and then begins again', () => {
@@ -24,22 +24,22 @@ function offered(
   ruleLeft: string | null = null,
 ) {
   const scenario = { ...STORY, ...changes };
-  return ruleFor({ scenario, commands: scenario.commands, marks, ruleLeft, shown: null });
+  return ruleToExplain({ scenario, commands: scenario.commands, marks, ruleLeft, shown: null });
 }
 
 test('a run that a card has opened leads back to its rule only while that is off', () => {
   expect(offered({ rules: { off: ['R-SORT', 'R-CHECK-LEADER'] } }, [], 'R-CHECK-LEADER')).toBe(
     'R-CHECK-LEADER',
   );
-  expect(offered({ rules: { off: ['R-SORT'] } }, [], 'R-CHECK-LEADER')).toBe(WHY);
+  expect(offered({ rules: { off: ['R-SORT'] } }, [], 'R-CHECK-LEADER')).toBe(WHY_IT_BROKE);
 });
 
 test('only a story is known to show its rule, and any other broken run is asked why', () => {
   const rules = { off: ['R-CHECK-LEADER'] };
   expect(offered({})).toBe('R-CHECK-LEADER');
   expect(offered({ rules }, [VIOLATION])).toBe('R-CHECK-LEADER');
-  expect(offered({ rules, commands: [] }, [VIOLATION])).toBe(WHY);
-  expect(offered({ seed: 99 }, [VIOLATION])).toBe(WHY);
-  expect(offered({ id: 'mine' }, [VIOLATION])).toBe(WHY);
+  expect(offered({ rules, commands: [] }, [VIOLATION])).toBe(WHY_IT_BROKE);
+  expect(offered({ seed: 99 }, [VIOLATION])).toBe(WHY_IT_BROKE);
+  expect(offered({ id: 'mine' }, [VIOLATION])).toBe(WHY_IT_BROKE);
   expect(offered({ id: 'mine' })).toBeNull();
 });

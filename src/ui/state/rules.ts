@@ -1,8 +1,8 @@
 import { samePlain } from '../../base/same.ts';
 import { hasFindings } from '../../model/outcome.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { WHY } from '../../scenario/link/viewpoint.ts';
-import { BREAKABLE_RULES, GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
+import { BREAKABLE_RULES, GUARDED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { UiState } from './store.ts';
 
@@ -15,9 +15,9 @@ export function ruleOf(story: string): RuleSpec | null {
 
 /**
  * Returns the rule whose breaking the open run offers to explain; null if there is none. A story is known to show its own rule. For any
- * other run that is broken, or lacks a rule, returns `WHY`: experiments must find out which rule matters.
+ * other run that is broken, or lacks a rule, returns `WHY_IT_BROKE`: experiments must find out which rule matters.
  */
-export function ruleFor({
+export function ruleToExplain({
   scenario,
   ruleLeft,
   commands,
@@ -29,7 +29,7 @@ export function ruleFor({
   const own = switched.length === 0 ? ruleOf(scenario.id) : ruleById(switched.join());
   const isStory = samePlain({ ...scenario, commands, rules: story?.rules }, story);
   const isKnown = own !== null && isShownBy(own, scenario.id) && (isStory || !isBroken(run));
-  const found = isBroken(run) || switched.length > 0 ? WHY : null;
+  const found = isBroken(run) || switched.length > 0 ? WHY_IT_BROKE : null;
   return ruleToReturnTo({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
 }
 
@@ -43,7 +43,7 @@ export function ruleToReturnTo({
   scenario,
   ruleLeft,
 }: Pick<UiState, 'scenario' | 'ruleLeft'>): string | null {
-  return scenario === null || ruleLeft === null || holds(scenario.rules, ruleLeft) ? null : ruleLeft;
+  return scenario === null || ruleLeft === null || ruleHolds(scenario.rules, ruleLeft) ? null : ruleLeft;
 }
 
 /** Returns the rule with this id, if a check guards it; else null. A rule without a story of its own is broken in the open run. */

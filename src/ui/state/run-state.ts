@@ -4,7 +4,12 @@ import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
 import type { MarkRow, SeriesWindow } from '../../model/series.ts';
-import type { CaptionTimes, ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
+import type {
+  CaptionTimes,
+  ExperimentState,
+  FollowedWrite,
+  CommandWriteProgress,
+} from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { SorterView } from '../../model/sorter-view.ts';
@@ -12,26 +17,26 @@ import type { SpaceTime } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Original } from '../../scenario/document/commands.ts';
+import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { NO_CHOICES, type Choices } from '../../scenario/link/choices.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
-import type { Sides } from './comparison.ts';
-import type { ArrowSpot } from './messages.ts';
-import type { Draft } from './timeline-flags.ts';
+import type { RunComparison } from './comparison.ts';
+import type { ArrowHitArea } from './messages.ts';
+import type { DraggedCommand } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
-import type { Stretch } from '../narration/pace.ts';
-import { NO_VERSIONS } from './versions.ts';
-import type { Commands, Versions } from './versions.ts';
+import type { SpeedRange } from '../narration/pace.ts';
+import { EMPTY_EDIT_HISTORY } from './versions.ts';
+import type { Commands, EditHistory } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
-import type { Compared } from '../subjects/sides.ts';
-import type { TxnLife } from '../../model/txn-life.ts';
+import type { DesignComparison } from '../subjects/sides.ts';
+import type { TxnTimeline } from '../../model/txn-life.ts';
 import type { LagWaterfall, Waterfall } from '../../model/waterfall.ts';
-import type { Question } from '../offers/offer.ts';
+import type { FormRequest } from '../offers/offer.ts';
 
-export interface Notice {
+export interface Toast {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
@@ -42,7 +47,7 @@ export interface Notice {
 export type VariantProgress =
   | { readonly stage: 'running'; readonly done: number }
   | { readonly stage: 'failed'; readonly error: string }
-  | { readonly stage: 'done'; readonly sides: Sides; readonly to: SimTime };
+  | { readonly stage: 'done'; readonly sides: RunComparison; readonly to: SimTime };
 
 /**
  * The state of the open run, replaced whole when another run opens. `frame`, `cursor` and `newest` change on every animation frame, and are
@@ -61,15 +66,15 @@ export interface RunState extends Choices {
   readonly marks: readonly MarkRow[];
   /** The run's commands, in order. A link carries these, but nothing of `versions`. */
   readonly commands: Commands;
-  readonly versions: Versions;
+  readonly versions: EditHistory;
   /** The condition that a run-until search is waiting for; null if no search is under way. */
   readonly waiting: RunCondition | null;
   /** The command that is being dragged along the timeline; else null. */
-  readonly draft: Draft | null;
+  readonly draft: DraggedCommand | null;
   /** The index of the command whose action and time are being edited; else null. */
   readonly editing: number | null;
   /** The new action whose form is open. */
-  readonly asking: Question | null;
+  readonly asking: FormRequest | null;
   /** Newest keyframe at or before the cursor: where a crashed engine is restarted. */
   readonly keyframeAt: SimTime;
   readonly tryNext: string;
@@ -91,7 +96,7 @@ export interface RunState extends Choices {
   readonly waterfall: Waterfall | LagWaterfall | 'missing' | null;
   readonly series: SeriesWindow | null;
   /** The latest comparison of a design's run with its baseline. `isComparing` is true while one is being computed. */
-  readonly comparison: Compared | null;
+  readonly comparison: DesignComparison | null;
   readonly isComparing: boolean;
   /** The comparison with a variant of this run. `until` is the comparison's end time, as the user typed it. */
   readonly variant: (VariantProgress & { readonly until: string; readonly stop: () => void }) | null;
@@ -107,7 +112,7 @@ export interface RunState extends Choices {
   /** The data of the sorter's view; null until that view has been opened and fetched. */
   readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
-  readonly original: Original | null;
+  readonly original: OriginalScenario | null;
   /** The trace records from which the story's subject is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
   readonly openLog: OpenLog | null;
@@ -122,10 +127,10 @@ export interface RunState extends Choices {
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
   /** The progress of the user's newest `put` or `delete`. */
-  readonly ownWrite: OwnWrite | null;
+  readonly ownWrite: CommandWriteProgress | null;
   /** The name or start ts of the transaction that was selected last. It stays followed while other entities are selected. */
   readonly followedTxn: string | null;
-  readonly txnLives: readonly TxnLife[];
+  readonly txnLives: readonly TxnTimeline[];
   /** A script's caption, shown in place of the page's sentence. */
   readonly ownCaption: string | null;
   /** The action of the button that was just clicked, until the engine has answered. */
@@ -133,13 +138,13 @@ export interface RunState extends Choices {
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
   /** The clickable message arrows of the paused stage. `openArrow` is the key of the one whose card is open. */
-  readonly arrows: readonly ArrowSpot[];
+  readonly arrows: readonly ArrowHitArea[];
   readonly openArrow: string | null;
   /**
    * The time ranges in which the run plays slower or faster than `rate`. `skipped` is true if the user has turned those off for this
    * episode.
    */
-  readonly pace: readonly Stretch[];
+  readonly pace: readonly SpeedRange[];
   readonly skipped: boolean;
   /** The Region that was selected last. The action buttons (verbs) keep working on it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
@@ -152,7 +157,7 @@ export interface RunState extends Choices {
    * was dismissed.
    */
   readonly linkNote: 'may-differ' | SimTime | null;
-  readonly toasts: readonly Notice[];
+  readonly toasts: readonly Toast[];
 }
 
 export const NO_RUN: RunState = {
@@ -168,7 +173,7 @@ export const NO_RUN: RunState = {
   shownNewest: 0,
   marks: [],
   commands: [],
-  versions: NO_VERSIONS,
+  versions: EMPTY_EDIT_HISTORY,
   waiting: null,
   draft: null,
   editing: null,

@@ -1,26 +1,26 @@
 import type { SimTime } from '../../model/time.ts';
-import type { Moved, SpareEngine } from '../../worker/protocol.ts';
+import type { AdvanceReply, SpareEngine } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
 import type { Host } from './page-host.ts';
 import type { Page } from './page.ts';
 import { leaveLessonIfMoved } from './lesson.ts';
 import { FramePublisher } from './frame-publisher.ts';
 import { Playback } from './playback.ts';
-import { Questions } from './questions.ts';
+import { PaneQueries } from './questions.ts';
 import { storeUntil } from './run-store.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
-import type { Turn, Turns } from './turns.ts';
+import type { QueuedRequest, RequestQueue } from './turns.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
-import { kindsToKeep } from '../subjects/for-story.ts';
+import { traceKindsToKeep } from '../subjects/for-story.ts';
 
 /** The worker's time budget for the first chunk of a seek, which is all that most seeks need. */
 const BUDGET_SEEK_MS = 30;
 /** The worker's time budget for each chunk of a seek after the first. */
-export const BUDGET_TRAVEL_MS = 100;
+export const BUDGET_SEEK_CHUNK_MS = 100;
 /** The worker's time budget for a chunk of precomputing the next run, which is the longest that a request of the open run waits. */
 const BUDGET_PREPARE_MS = 15;
 
@@ -35,7 +35,7 @@ const QUERY_INPUTS = [
 ] as const satisfies readonly (keyof UiState)[];
 
 /** The page's services that each of its runs uses. */
-export interface RunParts extends Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'crashed'> {
+export interface RunServices extends Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'crashed'> {
   readonly host: Host;
 }
 
@@ -47,7 +47,7 @@ export class Run {
   /** The spare engine with the next run's precomputed baseline. The next run takes the engine over, and closes it. */
   nextSpare: SpareEngine | null = null;
   private readonly lifetime = new AbortController();
-  private readonly questions: Questions;
+  private readonly questions: PaneQueries;
   private readonly story: StoryTracker;
   /** The target time of a seek that has not finished; else null. */
   private destination: SimTime | null = null;
@@ -55,14 +55,14 @@ export class Run {
   private preparations = 0;
 
   constructor(
-    private readonly parts: RunParts,
-    turns: Turns,
+    private readonly parts: RunServices,
+    turns: RequestQueue,
     spare: SpareEngine | null = null,
   ) {
     const { engine, host, crashed } = parts;
     const store = storeUntil(this.lifetime.signal, parts.store);
     const publisher = new FramePublisher(store, host);
-    const questions = new Questions(engine, store, () => host.now(), crashed);
+    const questions = new PaneQueries(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);
     const baseline = new BaselineTracker({ ...parts, store }, spare);
     this.store = store;
@@ -94,10 +94,10 @@ export class Run {
   }
 
   /** Seeks to `at`. Time that is not computed yet is computed in chunks, so that the page shows progress and the seek can be interrupted. */
-  async travel(turn: Turn, at: SimTime): Promise<void> {
+  async travel(turn: QueuedRequest, at: SimTime): Promise<void> {
     const { engine } = this.parts;
     const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
-    const isThere = ({ frame }: Moved) => frame.at >= to || frame.run !== 'running';
+    const isThere = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
     const isOvertaken = () => turn.overtakenBy !== null;
     this.destination = to;
     if (isOvertaken()) return;
@@ -108,7 +108,7 @@ export class Run {
       if (isOvertaken()) return;
       if (turn.isStopped) break;
       // Request the next chunk first, so that the worker computes while the page draws.
-      const next = engine.advance(to, BUDGET_TRAVEL_MS);
+      const next = engine.advance(to, BUDGET_SEEK_CHUNK_MS);
       this.store.setState({ pendingSeek: { from, to, at: moved.frame.at } });
       moved = await next;
     }
@@ -141,13 +141,15 @@ export class Run {
       this.nextSpare ??= this.parts.startSpareEngine(new AbortController().signal);
     const spare = this.nextSpare;
     await Promise.all([
-      work(() => engine.prepare(scenario, kindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),
-      baseline && spare && work(() => spare.prepare(baseline, [], at, BUDGET_TRAVEL_MS)).catch(() => null),
+      work(() => engine.prepare(scenario, traceKindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),
+      baseline &&
+        spare &&
+        work(() => spare.prepare(baseline, [], at, BUDGET_SEEK_CHUNK_MS)).catch(() => null),
     ]);
   }
 
   /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */
-  pass(moved: Moved): void {
+  pass(moved: AdvanceReply): void {
     this.publisher.take(moved, null);
     this.publisher.show(false);
     this.questions.refreshSometimes();

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { brokenRuleOf, hidesRun, RUN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
+import { brokenRuleOf, hidesRun, RUN_SCREEN, withBrokenRule, withHunt, withoutHunt } from './screen.ts';
 import type { Screen } from './screen.ts';
 
 const STEP: Screen = { kind: 'path', design: 'undo', step: 2, brokenRule: null };
 const BUILDER: Screen = { kind: 'builder', from: 'open-run' };
 
-it.each([RUN, STEP])('mending a broken rule returns to the $kind', (screen) => {
+it.each([RUN_SCREEN, STEP])('mending a broken rule returns to the $kind', (screen) => {
   const broken = withBrokenRule(withBrokenRule(screen, 'R-SORT'), 'R-FLUSH-LEADER');
   expect(brokenRuleOf(broken)).toBe('R-FLUSH-LEADER');
   expect(withBrokenRule(broken, null)).toEqual(screen);
@@ -15,7 +15,7 @@ it('mending leaves a screen without a broken rule as it is', () => {
   expect(withBrokenRule(BUILDER, null)).toBe(BUILDER);
 });
 
-it.each([RUN, STEP, BUILDER, withBrokenRule(RUN, 'R-SORT')])(
+it.each([RUN_SCREEN, STEP, BUILDER, withBrokenRule(RUN_SCREEN, 'R-SORT')])(
   'leaving a hunt returns to the $kind behind it, also after a second hunt',
   (screen) => {
     const hunting = withHunt(withHunt(screen, { rule: 'R-SORT' }), { rule: 'R-FLUSH-LEADER' });

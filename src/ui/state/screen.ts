@@ -1,6 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
-import type { PathPlace } from '../../scenario/library/paths.ts';
+import type { PathStepRef } from '../../scenario/library/paths.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -23,14 +23,14 @@ export type Screen =
   /** The screen that shows what breaks without a rule, and why. */
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
-  | (PathPlace & { readonly kind: 'path'; readonly brokenRule: string | null })
+  | (PathStepRef & { readonly kind: 'path'; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
   /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
   /** A hunt for violations. Leaving the hunt returns to the screen `behind`. */
   | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
 
-export const RUN: Screen = { kind: 'run' };
+export const RUN_SCREEN: Screen = { kind: 'run' };
 
 export function brokenRuleOf(screen: Screen): string | null {
   if ('brokenRule' in screen) return screen.brokenRule;
@@ -41,7 +41,7 @@ export function brokenRuleOf(screen: Screen): string | null {
 export function withBrokenRule(screen: Screen, rule: string | null): Screen {
   if ('brokenRule' in screen) return { ...screen, brokenRule: rule };
   if (rule !== null) return { kind: 'break', rule };
-  return screen.kind === 'break' ? RUN : screen;
+  return screen.kind === 'break' ? RUN_SCREEN : screen;
 }
 
 /** Returns a hunt's screen on top of `screen`. An open hunt is replaced, not stacked, so that leaving takes one step. */

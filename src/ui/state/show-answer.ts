@@ -3,7 +3,7 @@ import type { EngineCalls } from '../../worker/protocol.ts';
 import { episodesOf, hasExperiment, partOfEpisode } from '../narration/episode.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { Controller } from './controller.ts';
-import { isExamining } from './tools.ts';
+import { isInDetailMode } from './tools.ts';
 
 const BUDGET_MS = 100;
 
@@ -11,11 +11,11 @@ const BUDGET_MS = 100;
  * Seeks to the measured effect of one click alone, even if the sentence described it together with others. For any other command, and with
  * the dock open, seeks to the command's time.
  */
-export async function showAnswer(controller: Controller, place: number): Promise<void> {
+export async function showClickEffect(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();
   const { original, scenario, commands } = state;
   const episodes =
-    original === null || scenario === null || isExamining(state)
+    original === null || scenario === null || isInDetailMode(state)
       ? []
       : episodesOf(original, scenario, commands);
   const group = episodes.find(({ isMine, spec }) => isMine && spec.commands.includes(place));

@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
-import { RUN } from './screen.ts';
+import { RUN_SCREEN } from './screen.ts';
 import type { HuntRequest, Screen } from './screen.ts';
 import type { EmbedView } from './tools.ts';
 import { NO_RUN } from './run-state.ts';
@@ -94,7 +94,7 @@ export interface UiState extends RunState {
   /** The site's newest release, while the note that this page is an older release is shown; else null. */
   readonly newerRelease: string | null;
   readonly crash: {
-    readonly trouble: Trouble;
+    readonly trouble: CrashKind;
     readonly error: string;
     readonly link: string;
     readonly keyframeAt: SimTime;
@@ -103,7 +103,7 @@ export interface UiState extends RunState {
 
 export type UiStore = StoreApi<UiState>;
 
-export const INITIAL: UiState = {
+export const INITIAL_UI_STATE: UiState = {
   ...NO_RUN,
   phase: 'loading',
   opening: null,
@@ -116,7 +116,7 @@ export const INITIAL: UiState = {
   lastTool: 'log',
   dockPx: null,
   hasLetterKeys: true,
-  screen: RUN,
+  screen: RUN_SCREEN,
   pairedRule: null,
   tradeOff: null,
   huntLeft: null,
@@ -144,8 +144,8 @@ export const INITIAL: UiState = {
 };
 
 export function createUiStore(initial: Partial<UiState> = {}): UiStore {
-  return createStore<UiState>(() => ({ ...INITIAL, ...initial }));
+  return createStore<UiState>(() => ({ ...INITIAL_UI_STATE, ...initial }));
 }
 
 /** Why the page cannot go on: a bug in Raftide, a script that could not be fetched, or a worker that the browser has ended. */
-export type Trouble = 'bug' | 'unfetched' | 'ended';
+export type CrashKind = 'bug' | 'unfetched' | 'ended';

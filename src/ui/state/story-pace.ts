@@ -1,28 +1,28 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { clicksIn, type Episode } from '../narration/episode.ts';
+import { clickCountOf, type Episode } from '../narration/episode.ts';
 import { narrate, type Narrative } from '../narration/narrate.ts';
-import { slowMotionOf, STEP_US, undoPace, type Stretch } from '../narration/pace.ts';
-import { progressOf, quietStretchOf, readingPaceOf } from '../narration/reading.ts';
-import { slowMessages, slowWrites } from '../narration/slow-writes.ts';
+import { slowMotionOf, STEP_DISPLAY_US, undoPace, type SpeedRange } from '../narration/pace.ts';
+import { progressOf, fastForwardOf, readingPaceOf } from '../narration/reading.ts';
+import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-writes.ts';
 import { stopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** Returns the time ranges in which playback slows down, speeds up or waits. */
-export function paceOf(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
+export function paceOf(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
   const { holdAt, lesson, commands } = state;
   if (lesson?.isOpen === true) {
     const { showsWrites, showsElection } = lesson.panes;
-    const writes = showsWrites && !showsElection ? slowWrites(commands) : [];
-    return [...lesson.pace, ...writes, ...slowMessages(lesson.stops)];
+    const writes = showsWrites && !showsElection ? writeSlowMotion(commands) : [];
+    return [...lesson.pace, ...writes, ...lessonSlowMotion(lesson.stops)];
   }
   const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   return [...hold, ...captionPace(state), ...stepPace(state, episodes)];
 }
 
-function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
+function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedRange[] {
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
@@ -32,10 +32,10 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretc
   if (skipped) return stop;
   const undo = undoPace(frame?.undo);
   const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (clicksIn(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
+  if (clickCountOf(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
   const slow = [...slowMotionOf(told.stepsFrom, told.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
-  const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_US * rate);
+  const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
   return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
 }
 
@@ -56,24 +56,31 @@ function captionsFrom({ lesson, cursor }: UiState): SimTime {
  * True if playback slows down for reading: written captions are shown, and the user has not asked for a higher speed. Reduced motion does
  * not turn this off.
  */
-export function isReading({ scenario, cursor, tracedFrom: until, rate, skipped, lesson }: UiState): boolean {
+export function isPacedForReading({
+  scenario,
+  cursor,
+  tracedFrom: until,
+  rate,
+  skipped,
+  lesson,
+}: UiState): boolean {
   if (lesson?.isOpen === true) return false;
   return (
     scenario !== null && !isImported(scenario) && cursor < (until ?? -1) && rate <= scenario.rate && !skipped
   );
 }
 
-function captionPace(state: UiState): readonly Stretch[] {
+function captionPace(state: UiState): readonly SpeedRange[] {
   const { scenario, marks, captionTimes, cursor, rate } = state;
-  if (scenario === null || captionTimes === null || !isReading(state)) return [];
+  if (scenario === null || captionTimes === null || !isPacedForReading(state)) return [];
   return readingPaceOf(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
 }
 
 /** Returns the speed ranges of a story with only written captions: fast-forward between the captions. */
-function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
+function writtenPace(state: UiState, scenario: ScenarioDoc): readonly SpeedRange[] {
   const { skipped, marks, cursor } = state;
   if (skipped) return [];
-  const quiet = quietStretchOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)));
+  const quiet = fastForwardOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)));
   return [...quiet, ...undoPace(state.frame?.undo)];
 }
 

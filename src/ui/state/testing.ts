@@ -1,15 +1,15 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import { samePlain } from '../../base/same.ts';
-import type { OwnWrite } from '../../model/experiment.ts';
-import { firstDifference, inOrder } from '../../scenario/document/commands.ts';
+import type { CommandWriteProgress } from '../../model/experiment.ts';
+import { firstDifference, sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
-import type { Changed, EngineCalls, Moved } from '../../worker/protocol.ts';
+import type { EditReply, EngineCalls, AdvanceReply } from '../../worker/protocol.ts';
 import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
 import type { Host } from './page-host.ts';
@@ -72,7 +72,7 @@ class FakeEngine implements EngineCalls {
     };
   }
 
-  private moved(): Moved {
+  private moved(): AdvanceReply {
     this.newest = Math.max(this.newest, this.at);
     return {
       frame: this.frame(),
@@ -84,7 +84,7 @@ class FakeEngine implements EngineCalls {
     };
   }
 
-  private changed(): Changed {
+  private changed(): EditReply {
     return { ...this.moved(), commands: this.commands, untilUs: UNTIL_US };
   }
 
@@ -153,8 +153,8 @@ class FakeEngine implements EngineCalls {
 
   rewrite(commands: Commands) {
     this.calls.push(`rewrite ${commands.length}`);
-    const from = firstDifference(this.commands, inOrder(commands));
-    this.commands = inOrder(commands);
+    const from = firstDifference(this.commands, sortCommands(commands));
+    this.commands = sortCommands(commands);
     this.newest = Math.min(this.newest, from - 1);
     this.at = Math.min(this.at, this.newest);
     return Promise.resolve({ ok: true as const, value: this.changed() });
@@ -237,7 +237,7 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
-  followCommand(write: OwnWrite['write']) {
+  followCommand(write: CommandWriteProgress['write']) {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }
 
@@ -366,7 +366,7 @@ export async function settle(): Promise<void> {
 }
 
 /** Returns a test page with the default story loaded, whose engine and clock the test controls. */
-export async function loaded() {
+export async function loadedTestPage() {
   const engine = new FakeEngine();
   const host = new FakeHost();
   const store = createUiStore();

@@ -5,7 +5,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
 import { firstViolations } from '../base/violations.ts';
-import { hasOwnWords } from './command-words.ts';
+import { hasCustomLabel } from './command-words.ts';
 
 /** A flag above the timeline: a command, done or still to come, or an event that no command caused. */
 export interface Flag {
@@ -19,7 +19,7 @@ export interface Flag {
 }
 
 /** A command that is being dragged along the timeline, and its new time. */
-export interface Draft {
+export interface DraggedCommand {
   readonly command: number;
   readonly at: SimTime;
 }
@@ -27,7 +27,7 @@ export interface Draft {
 export interface FlagInput {
   readonly marks: readonly MarkRow[];
   readonly commands: readonly ScenarioCommand[];
-  readonly draft: Draft | null;
+  readonly draft: DraggedCommand | null;
   readonly wordsOf: (command: ScenarioCommand) => string;
   readonly refusedWords: (reason: string) => string;
 }
@@ -43,7 +43,7 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
     if (mark === undefined)
       return { at, kind: 'command', words: wordsOf(command), command: index, pending: true };
     const told = tell(mark.says);
-    const did = hasOwnWords(command) ? wordsOf(command) : told;
+    const did = hasCustomLabel(command) ? wordsOf(command) : told;
     const words = mark.kind === 'refused' ? refusedWords(told) : did;
     return { at, kind: mark.kind, words, command: index, pending: false };
   });

@@ -1,5 +1,5 @@
 import type { PathId } from '../../scenario/library/paths.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { say, translateStory } from '../strings/index.ts';
 import type { UiState } from './store.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { UiState } from './store.ts';
  */
 export function titleOf({ screen, scenario, opening }: UiState): string {
   const run = opening?.scenario ?? scenario;
-  if (screen.kind !== 'path') return tellStory(run?.id, run?.title ?? '');
+  if (screen.kind !== 'path') return translateStory(run?.id, run?.title ?? '');
   const { design, step } = screen;
   return `${pathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
 }

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { samePlain } from '../../base/same.ts';
-import { crashedPoint, type PointAnswer } from '../../model/trade-off.ts';
+import { crashedPoint, type PointResults } from '../../model/trade-off.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -9,14 +9,14 @@ import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { dialOf, DIALS } from '../../scenario/trade-off/dials.ts';
 import { nameOfPoint, planVary, type PlannedPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
 import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-off/request.ts';
-import { tellTradeOff } from '../narration/trade-off.ts';
+import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { RECORDING } from '../subjects/recorded.ts';
 import { clicksOf } from './original.ts';
 import { Pool, workersFor, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
-import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffParts } from './trade-off.ts';
-import { NO_VERSIONS } from './versions.ts';
+import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffServices } from './trade-off.ts';
+import { EMPTY_EDIT_HISTORY } from './versions.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** Computes the points of a trade-off and shows the run of one on the stage. It lives from the click on Trade-off until the user leaves. */
@@ -28,10 +28,10 @@ export class TradeOffRunner {
   /** The point of the story's recorded trade-off (its dial) whose run is already on the stage when the plot opens. */
   private readonly resumed: PlannedPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
-  private pool: Pool<ScenarioDoc, PointAnswer> | null = null;
+  private pool: Pool<ScenarioDoc, PointResults> | null = null;
 
   constructor(
-    private readonly parts: TradeOffParts,
+    private readonly parts: TradeOffServices,
     open: ScenarioDoc,
   ) {
     const story = libraryDoc(open.id);
@@ -127,7 +127,7 @@ export class TradeOffRunner {
         scenario,
         at,
         clicks,
-        kept: { rate, versions: samePlain(commands, scenario.commands) ? versions : NO_VERSIONS },
+        kept: { rate, versions: samePlain(commands, scenario.commands) ? versions : EMPTY_EDIT_HISTORY },
       });
     });
     if (!loaded.ok) controller.toast('problem', loaded.error);
@@ -143,7 +143,7 @@ export class TradeOffRunner {
     if (this.state === null) return;
     const next = { ...this.state, ...change };
     const { plan, answers, chosen } = next;
-    const sentence = plan && chosen ? tellTradeOff({ plan, answers, chosen }) : say.tradeOff.choose;
+    const sentence = plan && chosen ? describeTradeOff({ plan, answers, chosen }) : say.tradeOff.choose;
     this.parts.store.setState({ tradeOff: { ...next, sentence } });
   }
 
@@ -166,7 +166,7 @@ export class TradeOffRunner {
     return must(same ?? own ?? points[0], 'a point');
   }
 
-  private answerTo(run: ScenarioDoc): PointAnswer | null {
+  private answerTo(run: ScenarioDoc): PointResults | null {
     const { recorded, state } = this;
     const indexIn = (plan?: VaryPlan | null) => plan?.runs.findIndex((each) => isSameRun(each, run)) ?? -1;
     const ofDial = recorded?.dial && RECORDING.dials[recorded.dial].answers[indexIn(recorded)];
@@ -174,8 +174,8 @@ export class TradeOffRunner {
   }
 
   /** Starts a worker for the points' runs. If the browser ends the worker, one point is lost and a new worker is started. */
-  private startWorker(): JobWorker<ScenarioDoc, PointAnswer> {
-    let worker: ReturnType<TradeOffParts['startJobWorker']> | null = null;
+  private startWorker(): JobWorker<ScenarioDoc, PointResults> {
+    let worker: ReturnType<TradeOffServices['startJobWorker']> | null = null;
     const close = () => {
       worker?.close();
       worker = null;

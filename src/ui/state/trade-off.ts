@@ -1,8 +1,8 @@
 import { isImported } from '../../scenario/document/imported.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { PlannedPoint, VaryPlan } from '../../scenario/trade-off/plan.ts';
-import type { PointAnswers } from '../../scenario/trade-off/report.ts';
-import { framedLesson } from './lesson.ts';
+import type { PlanResults } from '../../scenario/trade-off/report.ts';
+import { openLessonOf } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
@@ -13,13 +13,13 @@ export interface TradeOff {
   readonly runner: TradeOffRunner | null;
   /** The runs to compute; null until there is a setting to vary. */
   readonly plan: VaryPlan | null;
-  readonly answers: PointAnswers;
+  readonly answers: PlanResults;
   /** The point that the slider selects. */
   readonly chosen: PlannedPoint | null;
   readonly sentence: string;
 }
 
-export type TradeOffParts = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
+export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
 
 /** Closes the trade-off. The run on the stage stays open. */
 export function leaveTradeOff(store: UiStore): void {
@@ -44,10 +44,10 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
  * card.
  */
 export function showsAxisSwitch(state: UiState, hasCard: boolean): boolean {
-  if (!offersTradeOff(state) || framedLesson(state) !== null) return false;
+  if (!offersTradeOff(state) || openLessonOf(state) !== null) return false;
   return !hasCard || state.tradeOff !== null || designOf(state.scenario) !== null;
 }
 
-export function isVarying({ tradeOff }: UiState): boolean {
+export function isComputingTradeOff({ tradeOff }: UiState): boolean {
   return tradeOff !== null && (tradeOff.runner === null || tradeOff.answers.includes(null));
 }

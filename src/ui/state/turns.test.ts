@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Turns } from './turns.ts';
+import { RequestQueue } from './turns.ts';
 
 const later = <T>(value: T, ms = 0): Promise<T> =>
   new Promise((resolve) => setTimeout(() => resolve(value), ms));
@@ -8,7 +8,7 @@ const ignore = (): void => undefined;
 describe('Turns', () => {
   it('runs one operation after another, in the order in which they were asked for', async () => {
     const heard: string[] = [];
-    const turns = new Turns(ignore, ignore);
+    const turns = new RequestQueue(ignore, ignore);
     const slow = turns.take(async () => {
       heard.push('slow begins');
       heard.push(await later('slow ends'));
@@ -26,7 +26,7 @@ describe('Turns', () => {
 
   it('tells of a crash, answers null, and goes on', async () => {
     const crashes: unknown[] = [];
-    const turns = new Turns((error) => crashes.push(error), ignore);
+    const turns = new RequestQueue((error) => crashes.push(error), ignore);
     const broken = new Error('the engine is gone');
     expect(await turns.take(() => Promise.reject(broken))).toBeNull();
     expect(crashes).toEqual([broken]);
@@ -34,7 +34,7 @@ describe('Turns', () => {
   });
 
   it('is settled without the requests that come later', async () => {
-    const turns = new Turns(ignore, ignore);
+    const turns = new RequestQueue(ignore, ignore);
     void turns.take(() => later('first'));
     const settled = turns.settled();
     void turns.take(() => later('second'));
@@ -53,7 +53,7 @@ describe('an engine that is at work for long', () => {
 
   it('is told of once, until all that were asked for are over', async () => {
     const heard: boolean[] = [];
-    const turns = new Turns(ignore, (isWorking) => heard.push(isWorking));
+    const turns = new RequestQueue(ignore, (isWorking) => heard.push(isWorking));
     const first = turns.take(() => later('slow', 300));
     const second = turns.take(() => later('slow', 300));
     await vi.advanceTimersByTimeAsync(350);

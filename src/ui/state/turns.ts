@@ -2,7 +2,7 @@
 const LONG_MS = 400;
 
 /** One request's entry in the queue. A long request checks it between chunks of work, to learn whether to go on. */
-export interface Turn {
+export interface QueuedRequest {
   /** True if the request is only moving the playhead, so that a pause may stop it. */
   isTravelling: boolean;
   /** True if the request should stop where it is. */
@@ -15,8 +15,8 @@ export interface Turn {
  * The queue of requests to the page's run. Each is carried out whole before the next begins, and reads the state only then. Only the last
  * one can be interrupted, because any other has a successor that depends on where it ends.
  */
-export class Turns {
-  private readonly queue: Turn[] = [];
+export class RequestQueue {
+  private readonly queue: QueuedRequest[] = [];
   private last: Promise<unknown> = Promise.resolve();
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -33,10 +33,10 @@ export class Turns {
 
   /** Carries out a request after all earlier ones. Null if it crashed. */
   async take<T>(
-    request: (turn: Turn) => Promise<T>,
+    request: (turn: QueuedRequest) => Promise<T>,
     { overtakes = false, isTravelling = false } = {},
   ): Promise<T | null> {
-    const turn: Turn = { isTravelling, isStopped: false, overtakenBy: null };
+    const turn: QueuedRequest = { isTravelling, isStopped: false, overtakenBy: null };
     const before = this.queue.at(-1);
     this.queue.push(turn);
     if (before === undefined) this.timer = setTimeout(() => this.working(true), LONG_MS);
@@ -63,7 +63,10 @@ export class Turns {
     await this.last;
   }
 
-  private async carryOut<T>(request: (turn: Turn) => Promise<T>, turn: Turn): Promise<T | null> {
+  private async carryOut<T>(
+    request: (turn: QueuedRequest) => Promise<T>,
+    turn: QueuedRequest,
+  ): Promise<T | null> {
     try {
       return await request(turn);
     } catch (error) {

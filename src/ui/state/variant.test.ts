@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Page } from './page.ts';
-import { loaded } from './testing.ts';
+import { loadedTestPage } from './testing.ts';
 import { startComparison } from './variant.ts';
 
 /** Its spare engines never finish loading, so a comparison stays at its start. */
 async function pageWithRun() {
-  const { controller, store, scenario } = await loaded();
+  const { controller, store, scenario } = await loadedTestPage();
   const owners: AbortSignal[] = [];
   const startSpareEngine: Page['startSpareEngine'] = (owner) => {
     owners.push(owner);

@@ -1,9 +1,9 @@
 import { samePlain } from '../../base/same.ts';
 import { parseDuration } from '../../model/time.ts';
-import { openEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withChanges } from '../../scenario/document/variant.ts';
-import type { Changes } from '../../scenario/document/variant.ts';
+import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { say, tell } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
 import type { Page } from './page.ts';
@@ -13,7 +13,12 @@ import type { VariantProgress } from './run-state.ts';
  * Compares the open run with a variant of it, in place of any earlier comparison. The comparison belongs to the run and not to its tool,
  * so it lasts until it is stopped, the commands change, or another run opens.
  */
-export function startComparison(page: Page, scenario: ScenarioDoc, changes: Changes, until: string): void {
+export function startComparison(
+  page: Page,
+  scenario: ScenarioDoc,
+  changes: VariantChanges,
+  until: string,
+): void {
   const { store } = page.controller.run;
   store.getState().variant?.stop();
   const work = new AbortController();
@@ -33,7 +38,7 @@ export function startComparison(page: Page, scenario: ScenarioDoc, changes: Chan
   const to = parseDuration(until);
   const variant = withChanges(scenario, changes);
   if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
-  if (to === null || to < 1 || to > openEndOf(scenario))
+  if (to === null || to < 1 || to > interactiveEndOf(scenario))
     return show({ stage: 'failed', error: say.errors.unknownTime(until) });
   show({ stage: 'running', done: 0 });
   void compareRuns(

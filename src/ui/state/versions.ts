@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { firstDifference } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { byClick } from '../narration/episode.ts';
+import { groupByClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 
@@ -19,7 +19,7 @@ export interface Branch {
 }
 
 /** The edit history of the run's commands: the undo and redo stacks, and the abandoned branches. */
-export interface Versions {
+export interface EditHistory {
   /** The undo stack of command lists, oldest first. */
   readonly undo: readonly Commands[];
   /** The redo stack of command lists, with the next one to redo last. */
@@ -28,15 +28,20 @@ export interface Versions {
   readonly branches: readonly Branch[];
 }
 
-export const NO_VERSIONS: Versions = { undo: [], redo: [], branches: [] };
+export const EMPTY_EDIT_HISTORY: EditHistory = { undo: [], redo: [], branches: [] };
 
-export type Step = 'edit' | 'undo' | 'redo' | 'branch';
+export type EditKind = 'edit' | 'undo' | 'redo' | 'branch';
 
 /**
  * Returns the edit history after the commands have changed to `now`. If the change discards computed time, the old commands are kept as a
  * branch. An undo keeps no branch, since it can be redone.
  */
-export function stepped(versions: Versions, step: Step, former: Branch, now: Commands): Versions {
+export function historyAfterEdit(
+  versions: EditHistory,
+  step: EditKind,
+  former: Branch,
+  now: Commands,
+): EditHistory {
   const { undo, redo } = versions;
   const lost = firstDifference(former.commands, now) < former.newest;
   const kept = (step === 'edit' || step === 'branch') && lost ? [former] : [];
@@ -61,17 +66,17 @@ export function stepped(versions: Versions, step: Step, former: Branch, now: Com
 
 /** True if the change only adds a command to an existing click, so that one undo takes back the whole click. */
 function addsToClick(former: Commands, now: Commands): boolean {
-  const clicks = (commands: Commands) => byClick(commands, (command) => command).length;
+  const clicks = (commands: Commands) => groupByClick(commands, (command) => command).length;
   return now.length === former.length + 1 && clicks(now) === clicks(former);
 }
 
 /** Returns the time at which a branch diverges from the present run. */
-export function forkOf(branch: Branch, now: Commands): SimTime {
+export function divergenceTimeOf(branch: Branch, now: Commands): SimTime {
   return Math.min(branch.newest, firstDifference(branch.commands, now));
 }
 
 /** Returns a branch's first command, from the divergence on, that the present run lacks; null if the branch only lacks commands itself. */
-export function firstOwn(branch: Branch, now: Commands): ScenarioCommand | null {
+export function firstBranchCommand(branch: Branch, now: Commands): ScenarioCommand | null {
   const fork = firstDifference(branch.commands, now);
   const known = new Set(now.map((command) => JSON.stringify(command)));
   return (

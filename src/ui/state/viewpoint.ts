@@ -1,19 +1,19 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Address } from '../../scenario/link/address.ts';
-import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
+import { nonDefaultChoices, type PartialChoices } from '../../scenario/link/choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
-import { firstViewOf } from './composition.ts';
-import { framedLesson, isReadersTurn, isUntouched, stopsOf, type Lesson } from './lesson.ts';
+import { initialStageView } from './composition.ts';
+import { openLessonOf, isReadersTurn, isRunUnchanged, stopsOf, type Lesson } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
-import { hasOwnView } from './tools.ts';
+import { hasFixedView } from './tools.ts';
 
 /** Returns the page's viewpoint, for a link to the run. `usualView` is the stage's view that the recipient would get by default. */
-export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
+export function viewpointOf(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
   const brokenRule = brokenRuleOf(screen);
   // During Your turn the run is no longer at a stop of the lesson, so the link names none.
-  const lesson = isReadersTurn(state) ? null : framedLesson(state);
+  const lesson = isReadersTurn(state) ? null : openLessonOf(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
@@ -31,7 +31,7 @@ export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenar
 /** Returns the stop of an author's lesson that was left by Show everything, so that Back to the lesson survives a reload. */
 function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   const { lesson } = state;
-  const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isUntouched(lesson.run, state);
+  const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isRunUnchanged(lesson.run, state);
   return isLeft ? { stop: lesson.index + 1 } : {};
 }
 
@@ -39,13 +39,13 @@ function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
  * Returns the view choices that differ from what a link's recipient gets by default. An embedded part's view is its host's choice, and is
  * left out.
  */
-export function choicesOf(state: UiState, usualView = firstViewOf(state.scenario)): Chosen {
-  return chosenIn(state, hasOwnView(state.embed) ? state.stageView : usualView);
+export function choicesOf(state: UiState, usualView = initialStageView(state.scenario)): PartialChoices {
+  return nonDefaultChoices(state, hasFixedView(state.embed) ? state.stageView : usualView);
 }
 
 /** Returns the view choices to carry over to `next`: all of them if it is a variant of the open run, else none. */
-export function keptFor(next: ScenarioDoc, state: UiState): Chosen {
-  return next.id === state.scenario?.id ? chosenIn(state) : {};
+export function choicesKeptFor(next: ScenarioDoc, state: UiState): PartialChoices {
+  return next.id === state.scenario?.id ? nonDefaultChoices(state) : {};
 }
 
 /**
@@ -62,10 +62,10 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
 export function lessonAddress(state: UiState): Address | null {
   const { screen, lesson } = state;
   if (lesson === null || state.tool === 'variant') return null;
-  if (!lesson.isOpen && !isUntouched(lesson.run, state)) return null;
+  if (!lesson.isOpen && !isRunUnchanged(lesson.run, state)) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
-    : viewpointOf(state, firstViewOf(lesson.run, state));
+    : viewpointOf(state, initialStageView(lesson.run, state));
   const asked = lesson.isOpen && lesson.isAsking && ({ isQuestion: true } as const);
   if (screen.kind === 'path')
     return { kind: 'path', design: screen.design, step: screen.step, viewpoint, ...asked };

@@ -1,9 +1,14 @@
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { Answer } from '../../scenario/library/lessons/answer.ts';
-import { actionsOf, replayedCommands, upTo, type Switch } from '../../scenario/library/lessons/switches.ts';
+import type { TurnAnswer } from '../../scenario/library/lessons/answer.ts';
+import {
+  actionsOf,
+  replayedCommands,
+  commandsUpTo,
+  type Switch,
+} from '../../scenario/library/lessons/switches.ts';
 import type { Controller } from './controller.ts';
-import { changeLesson, framedLesson, isUntouched, stopsOf, toldStop } from './lesson.ts';
+import { changeLesson, openLessonOf, isRunUnchanged, stopsOf, shownStop } from './lesson.ts';
 import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
 
@@ -11,13 +16,19 @@ import type { UiState } from './store.ts';
 const PLAYS_US = 20 * US_PER_S;
 
 /** Returns the Your turn answer that is true of the frame shown; null before the first press of a switch. */
-export function answerIn({ lesson, shown, commands, subjectRecords, openLog }: UiState): Answer | null {
+export function currentAnswer({
+  lesson,
+  shown,
+  commands,
+  subjectRecords,
+  openLog,
+}: UiState): TurnAnswer | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
   const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
-  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands), records) ?? null;
+  return shownStop(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
 }
 
-export async function canAct({ engine, store }: Page, each: Switch): Promise<boolean> {
+export async function canPressSwitch({ engine, store }: Page, each: Switch): Promise<boolean> {
   const { frame, commands, phase } = store.getState();
   if (frame === null || phase !== 'ready') return false;
   if ('replays' in each) return true;
@@ -29,11 +40,11 @@ export async function canAct({ engine, store }: Page, each: Switch): Promise<boo
 export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
-  const lesson = framedLesson(store.getState());
+  const lesson = openLessonOf(store.getState());
   const stop = lesson?.move === null ? stopsOf(lesson)[lesson.index] : undefined;
   if (lesson === null || frame === null || stop?.switches?.includes(pressed) !== true) return;
   const press = {};
-  const isWanted = () => framedLesson(store.getState())?.press === press;
+  const isWanted = () => openLessonOf(store.getState())?.press === press;
   changeLesson(store, { press });
   // Queue all requests at once, so that they take effect at the same moment.
   const given = Promise.all(
@@ -50,7 +61,7 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
   await given;
   if (!isWanted()) return;
   // A first press that was refused leaves the lesson at its stop.
-  if (!isUntouched(lesson.run, store.getState())) return paceTurn(controller, isWanted);
+  if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isWanted);
   controller.pause();
   changeLesson(store, { press: null });
 }
@@ -65,7 +76,7 @@ function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const pace = () => {
     if (!isWanted()) return stop();
     const state = store.getState();
-    const rate = answerIn(state)?.rate ?? 1;
+    const rate = currentAnswer(state)?.rate ?? 1;
     if (!state.playing) pausesAt = Infinity;
     if (state.cursor >= pausesAt) controller.pause();
     else if (rate !== state.lesson?.pace[0]?.rate)

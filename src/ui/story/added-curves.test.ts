@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
-import { contextWith, inMs, MS, placesOf, S, seriesOf, UPPER } from '../chart/testing.ts';
+import {
+  contextWith,
+  formatSamplesInMs,
+  MS,
+  textPositionsOf,
+  S,
+  seriesOf,
+  UPPER_PLOT_BOX,
+} from '../chart/testing.ts';
 import { rangeName } from '../narration/range-table.ts';
 import { say } from '../strings/index.ts';
-import { addedKey, addedLayers, highestOf } from './added-curves.ts';
+import { addedCurvesLegend, addedLayers, highestValueOf } from './added-curves.ts';
 
 const series = seriesOf({ 'write-p50': [1, 2, 3, 4, 5], 'write-p99': [9], 'resolved-ts-lag': [700] });
 const other = seriesOf({ 'write-p99': [6], 'checkpoint-lag': [800] });
@@ -12,16 +20,18 @@ const variant = { stage: 'done', sides: { b: { series: other } } } as const;
 test('a curve that is switched on is drawn in its own plot, from just before the window to the playhead', () => {
   const context = contextWith({ state: { series, seriesOn: ['write-p50', 'resolved-ts-lag'] } });
   const layers = addedLayers(context, 'latency', 2 * S);
-  expect(layers.map(({ samples }) => inMs(samples))).toEqual(['1500:2 2500:3 3500:4']);
-  expect(highestOf(layers)).toBe(4 * MS);
+  expect(layers.map(({ samples }) => formatSamplesInMs(samples))).toEqual(['1500:2 2500:3 3500:4']);
+  expect(highestValueOf(layers)).toBe(4 * MS);
   expect(layers[0]?.describe?.({ at: 1.5 * S, value: MS })).toContain(rangeName({ from: S, to: 2 * S }));
-  expect(addedLayers(context, 'lag', 0).map(({ samples }) => inMs(samples))).toEqual(['500:700']);
+  expect(addedLayers(context, 'lag', 0).map(({ samples }) => formatSamplesInMs(samples))).toEqual([
+    '500:700',
+  ]);
 });
 
 test('a finished variant adds the 99th percentile of both runs and its own lag, in dashes', () => {
   const drawn = (plot: 'latency' | 'lag') =>
     addedLayers(contextWith({ state: { series, variant } }), plot, 0).map(({ samples, dashes }) => [
-      inMs(samples),
+      formatSamplesInMs(samples),
       dashes,
     ]);
   expect(drawn('latency')).toEqual([
@@ -37,10 +47,10 @@ test('a finished variant adds the 99th percentile of both runs and its own lag, 
 test('the key lists the curves and the variant, as far as the plot has room', () => {
   const context = contextWith({ state: { series, variant } });
   const first = { [say.series['write-p99']]: [108, 80] };
-  expect(placesOf(addedKey(context, 'latency', UPPER, 80))).toEqual({
+  expect(textPositionsOf(addedCurvesLegend(context, 'latency', UPPER_PLOT_BOX, 80))).toEqual({
     ...first,
     [say.latency.variant]: [108, 93],
   });
-  expect(placesOf(addedKey(context, 'latency', rect(100, 50, 400, 60), 80))).toEqual(first);
-  expect(addedKey(context, 'lag', UPPER, 80)).toEqual([]);
+  expect(textPositionsOf(addedCurvesLegend(context, 'latency', rect(100, 50, 400, 60), 80))).toEqual(first);
+  expect(addedCurvesLegend(context, 'lag', UPPER_PLOT_BOX, 80)).toEqual([]);
 });

@@ -3,9 +3,9 @@ import type { SimTime } from '../../model/time.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { PlotLayer, Sample } from '../chart/chart.ts';
-import type { AddedCurve } from '../chart/series-style.ts';
-import { curvesOnOffer } from '../chart/series-style.ts';
-import { measuredIn } from '../chart/series.ts';
+import type { OptionalCurve } from '../chart/series-style.ts';
+import { optionalCurves } from '../chart/series-style.ts';
+import { measuredSamples } from '../chart/series.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { text } from '../chart/shapes.ts';
 import { rangeName } from '../narration/range-table.ts';
@@ -21,12 +21,12 @@ function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
  * Returns the optional curves that are switched on for one plot. A variant run is compared by its p99 write latency, so that curve is added
  * too.
  */
-export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['plot']): AddedCurve[] {
+export function addedCurves({ state, colours }: PaintContext, plot: OptionalCurve['plot']): OptionalCurve[] {
   const { series, seriesOn } = state;
   const variant = variantSeriesOf(state);
   if (seriesOn.length === 0 && variant === null) return [];
   const isOn = (id: LineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
-  return curvesOnOffer(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
+  return optionalCurves(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
 }
 
 /**
@@ -35,19 +35,19 @@ export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['
  */
 export function addedLayers(
   context: PaintContext,
-  plot: AddedCurve['plot'],
+  plot: OptionalCurve['plot'],
   from: SimTime,
 ): Extract<PlotLayer, { is: 'line' }>[] {
   const { state, colours, now } = context;
   const [{ series }, variant] = [state, variantSeriesOf(state)];
-  const lineOf = (of: SeriesWindow, { id, name, stroke }: Omit<AddedCurve, 'plot'>) => ({
+  const lineOf = (of: SeriesWindow, { id, name, stroke }: Omit<OptionalCurve, 'plot'>) => ({
     is: 'line' as const,
     ...stroke,
     // The tooltip names the point's interval, because a bucket is short and may hold only a single write.
     describe: ({ at, value }: Sample) =>
       `${say.range.reading(name, formatDuration(value))}\n${rangeName({ from: at - of.bucketUs / 2, to: at + of.bucketUs / 2 })}`,
     bucketUs: of.bucketUs,
-    samples: measuredIn(of, id).flatMap(({ at, value }) =>
+    samples: measuredSamples(of, id).flatMap(({ at, value }) =>
       at > from - of.bucketUs && at <= now ? [{ at, value: value * US_PER_MS }] : [],
     ),
   });
@@ -77,7 +77,7 @@ export function addedLayers(
 }
 
 /** Returns the highest value in the layers, which the plot's scale must reach. */
-export function highestOf(layers: readonly { readonly samples: readonly Sample[] }[]): number {
+export function highestValueOf(layers: readonly { readonly samples: readonly Sample[] }[]): number {
   return layers.reduce(
     (top, { samples }) => samples.reduce((most, { value }) => Math.max(most, value), top),
     0,
@@ -85,7 +85,12 @@ export function highestOf(layers: readonly { readonly samples: readonly Sample[]
 }
 
 /** Returns the legend of the optional curves: their names in their colours, stacked from `y` down, as many as fit. */
-export function addedKey(context: PaintContext, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
+export function addedCurvesLegend(
+  context: PaintContext,
+  plot: OptionalCurve['plot'],
+  box: Rect,
+  y: number,
+): Shape[] {
   const { colours, state } = context;
   const names = addedCurves(context, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
   if (plot === 'latency' && variantSeriesOf(state) !== null)

@@ -1,20 +1,20 @@
 import { lazy, Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import { RunTimers } from '../widgets/run-timers.tsx';
 import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
 import { type Composition } from '../state/composition.ts';
 
-const EpochLegend = late(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
+const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const ImportedBoard = lazy(async () => ({
   default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
 }));
 
 /** The main area of the story view: the stage, or the board that replaces it. */
-export function Body({
+export function StoryBody({
   composed,
   ...props
 }: Omit<StageProps, 'composed'> & { composed: Composition | null }) {

@@ -4,36 +4,38 @@ import { Suspense, useState } from 'react';
 import type { ExperimentState } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import { baselineOf } from '../../scenario/library/design-of.ts';
 import { AxisSwitch } from './axis-switch.tsx';
 import { titleOf } from './chart-notes.ts';
 import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
-import { reachOf } from './painter.ts';
+import { hitRadiusOf } from './painter.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Seeker } from '../chart/seeker.tsx';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
-import { clicksIn } from '../narration/episode.ts';
+import { clickCountOf } from '../narration/episode.ts';
 import { clickRows } from '../narration/click-table.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
-import { canExplain, explain, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
+import { canOpenWaterfall, openWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { refTo } from '../base/refs.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { selectRange } from '../state/range.ts';
 import { ReadoutTip } from './chart-readout.tsx';
-import { FigureName } from './figure-name.tsx';
+import { MetricRowHeader } from './figure-name.tsx';
 import { useCommandName } from './use-command-name.tsx';
 
-const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
-const RangeButtons = late(async () => (await import('./range-controls.tsx')).RangeButtons);
-const SelectedFigures = late(async () => (await import('./range-controls.tsx')).SelectedFigures);
+const CurvesCard = lazyWithPrefetch(async () => (await import('./curves-card.tsx')).CurvesCard);
+const RangeButtons = lazyWithPrefetch(async () => (await import('./range-controls.tsx')).RangeButtons);
+const SelectedFigures = lazyWithPrefetch(
+  async () => (await import('./range-controls.tsx')).SelectedRangeTable,
+);
 
 /** How far an arrow key moves the playhead, in µs of real playback time. */
 const KEY_STEP_US = 400_000;
@@ -82,7 +84,7 @@ export function ChartControls({
         pickAt={(point, isTouch) => {
           // A tap on a command's line shows its name instead of seeking: touch has no hover, and a seek would remove what followed the
           // command from the chart.
-          const line = isTouch ? lineAt(point.x, reachOf(layout)) : null;
+          const line = isTouch ? lineAt(point.x, hitRadiusOf(layout)) : null;
           return (
             pickOf(controller, state, painter, point) ?? (line === null ? undefined : () => pointAt(line))
           );
@@ -94,7 +96,7 @@ export function ChartControls({
           onSelect: (range) => selectRange(controller, range),
         }}
         onPoint={(point) => {
-          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, reachOf(layout)));
+          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, hitRadiusOf(layout)));
           setPointer(point === 'playhead' ? null : point);
         }}
         onGrab={() => {
@@ -123,13 +125,13 @@ export function ChartControls({
       {hasSwitchOnTimeline(layout, state) && (
         <div
           className="stage-choice"
-          style={place({ ...timeline, x: timeline.x + timeline.w - AXIS_SWITCH_PX, w: AXIS_SWITCH_PX })}
+          style={rectStyle({ ...timeline, x: timeline.x + timeline.w - AXIS_SWITCH_PX, w: AXIS_SWITCH_PX })}
         >
           <AxisSwitch isTradeOff={false} />
         </div>
       )}
       {belowChart !== null && state.range === null && (
-        <div className="stage-below" style={place(belowChart)}>
+        <div className="stage-below" style={rectStyle(belowChart)}>
           <Below experiment={compared} legend={legend} {...props} />
         </div>
       )}
@@ -141,7 +143,7 @@ export function ChartControls({
 function pickOf(controller: Controller, state: UiState, painter: StagePainter, point: Point) {
   const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
   const ref = (peak && refTo.lag(peak)) ?? (write && refTo.write(write));
-  if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
+  if (ref !== undefined && canOpenWaterfall(state)) return () => openWaterfall(controller, ref);
   return write?.op === 'txn' ? () => void controller.followTxnOf(write) : undefined;
 }
 
@@ -156,7 +158,7 @@ function questionsOf(controller: Controller, state: UiState, from: SimTime, hasW
       words: say.story.chart.explainLag,
       ask: () => explainWorstLag(controller, from, state.cursor, null),
     },
-  ].flatMap((question) => (question === false || !canExplain(state) ? [] : question));
+  ].flatMap((question) => (question === false || !canOpenWaterfall(state) ? [] : question));
 }
 
 /** The buttons of a selected or zoomed range, by default in the `top` plot, and the range's table. */
@@ -166,7 +168,7 @@ function RangeControls({ layout, state: { range, zoom }, design, top }: RowProps
     <Suspense fallback={null}>
       <RangeButtons box={layout.rangeButtons ?? top} />
       {range !== null && layout.belowChart !== null && (
-        <div className="stage-below" style={place(layout.belowChart)}>
+        <div className="stage-below" style={rectStyle(layout.belowChart)}>
           <SelectedFigures range={range} design={design} hasReads={layout.showsReads} />
         </div>
       )}
@@ -204,7 +206,7 @@ function Comparison({ experiment, changefeed, state }: RowProps & { experiment: 
   const heads =
     cursor - at > OUTDATED_US
       ? words.first(at - from)
-      : words.heads(episode?.isMine ?? true, clicksIn(episode));
+      : words.heads(episode?.isMine ?? true, clickCountOf(episode));
   return (
     <table className="stage-table">
       <thead>
@@ -218,20 +220,20 @@ function Comparison({ experiment, changefeed, state }: RowProps & { experiment: 
         {clickRows(experiment, changefeed).map(({ id, lagOf, name, cells: [withIt, withoutIt], isLit }) => (
           <tr key={name}>
             {lagOf === undefined ? (
-              <FigureName
+              <MetricRowHeader
                 name={name}
                 question={say.story.chart.explainSlowest}
                 ask={
-                  id === 'slowestWriteMs' && slowestWriteMs !== null && canExplain(state)
+                  id === 'slowestWriteMs' && slowestWriteMs !== null && canOpenWaterfall(state)
                     ? () => explainSlowestWrite(controller, from, at)
                     : null
                 }
               />
             ) : (
-              <FigureName
+              <MetricRowHeader
                 name={name}
                 question={say.story.chart.explainLag}
-                ask={canExplain(state) ? () => explainWorstLag(controller, from, at, lagOf) : null}
+                ask={canOpenWaterfall(state) ? () => explainWorstLag(controller, from, at, lagOf) : null}
               />
             )}
             <td data-lit={isLit || undefined}>{withIt}</td>

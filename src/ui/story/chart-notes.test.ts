@@ -4,9 +4,9 @@ import type { Rect } from '../base/geometry.ts';
 import type { Pen } from '../base/pen.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
-import { AXIS, contextWith, LOWER, placesOf, S, UPPER } from '../chart/testing.ts';
+import { AXIS, contextWith, LOWER_PLOT_BOX, textPositionsOf, S, UPPER_PLOT_BOX } from '../chart/testing.ts';
 import { say } from '../strings/index.ts';
-import { boxOf, fitLabels, labelBoxes, rangeButtonBoxes, spaceNotes, titleOf } from './chart-notes.ts';
+import { textBoxOf, fitLabels, labelBoxes, rangeButtonBoxes, separateNotes, titleOf } from './chart-notes.ts';
 
 function sideAt(at: number, ...notes: Rect[]) {
   const box = rect(0, 0, 400, 100);
@@ -30,11 +30,11 @@ test('a label changes sides or is left out, and is neither clipped nor on a titl
 const PEN = contextWith();
 /** In this test lettering, two letters are 22 px wide and 18 px high. */
 const LETTERING = { colour: '', size: 20 };
-const PLOT = { box: UPPER, scale: linearScale(2), layers: [] };
+const PLOT = { box: UPPER_PLOT_BOX, scale: linearScale(2), layers: [] };
 
 test('a text’s box lies around its middle line, on the side that its alignment gives', () => {
   const boxes = (['left', 'center', 'right'] as const).map((align) =>
-    boxOf(PEN, { is: 'text', words: 'ab', x: 100, y: 50, align, ...LETTERING }),
+    textBoxOf(PEN, { is: 'text', words: 'ab', x: 100, y: 50, align, ...LETTERING }),
   );
   expect(boxes).toEqual([100, 89, 78].map((x) => rect(x, 41, 22, 18)));
 });
@@ -48,7 +48,7 @@ test('a second label at the same point takes the other side, and a third is left
 
 test('the title stands above the first plot, and on a phone inside it', () => {
   expect(titleOf(PEN.layout)).toMatchObject({ words: say.story.chart.latency, left: 100, top: 24 });
-  const { layout } = contextWith({ layout: { chart: 'rpo', panels: [LOWER], isStacked: true } });
+  const { layout } = contextWith({ layout: { chart: 'rpo', panels: [LOWER_PLOT_BOX], isStacked: true } });
   expect(titleOf(layout)).toMatchObject({ words: say.designs.charts.rpo.title, left: 106, top: 300 });
 });
 
@@ -59,10 +59,10 @@ test('a note moves right of the title or note that it would cover, unless it is 
     text('cd', 210, 100, LETTERING),
     text('ef', 215, 100, { ...LETTERING, align: 'right' }),
   ];
-  const { plots, boxes } = spaceNotes(PEN, PEN.layout, [{ ...PLOT, notes }]);
+  const { plots, boxes } = separateNotes(PEN, PEN.layout, [{ ...PLOT, notes }]);
   const titleW = say.story.chart.latency.length * 0.55 * 15 + 16;
   expect(boxes[0]).toEqual({ x: 100, y: 29.25, w: expect.closeTo(titleW), h: 13.5 });
-  expect(placesOf(plots[0]?.notes)).toEqual({
+  expect(textPositionsOf(plots[0]?.notes)).toEqual({
     on: [expect.closeTo(106 + titleW, 0), 36],
     ab: [200, 100],
     cd: [228, 100],
@@ -80,5 +80,5 @@ test('the buttons of a range cover the first plot’s corner, unless they have a
   for (const state of [{ range }, { zoom }, { range, zoom: range }])
     expect(covered(state)).toEqual([rect(400, 50, 100, 30)]);
   expect(covered({ range, zoom })).toEqual([rect(330, 50, 170, 30)]);
-  expect([covered({}), covered({ range }, { rangeButtons: LOWER })]).toEqual([[], []]);
+  expect([covered({}), covered({ range }, { rangeButtons: LOWER_PLOT_BOX })]).toEqual([[], []]);
 });

@@ -1,5 +1,5 @@
 import { samePlain } from '../../base/same.ts';
-import { grown, overlaps, rect } from '../base/geometry.ts';
+import { inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { heightOf, widthOf } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
@@ -7,7 +7,7 @@ import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { yOf } from '../chart/plot.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
-import { titleRiseOf, type StageLayout } from '../stage/layout.ts';
+import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
@@ -26,7 +26,7 @@ export function titleOf(layout: StageLayout) {
   return {
     words: chart === 'latency' ? say.story.chart.latency : say.designs.charts[chart].title,
     left: isStacked ? x + 6 : x,
-    top: isStacked ? y : y - titleRiseOf(layout) - 10,
+    top: isStacked ? y : y - chartTitleOffset(layout) - 10,
     height: TITLE_H,
   };
 }
@@ -35,11 +35,11 @@ export function titleOf(layout: StageLayout) {
  * Moves each note that would overlap an earlier one to the right of it: the numbers follow the playhead, which passes the titles early in a
  * run. The returned `boxes` are the final positions of all notes.
  */
-export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
+export function separateNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
   const place = (note: Shape): Shape => {
     if (note.is !== 'text') return note;
-    const box = boxOf(pen, note);
+    const box = textBoxOf(pen, note);
     const covered = note.align === 'right' ? undefined : boxes.find((each) => overlaps(each, box));
     const shift = covered === undefined ? 0 : covered.x + covered.w + GAP_PX - box.x;
     boxes.push({ ...box, x: box.x + shift });
@@ -61,7 +61,9 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
     const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
     const fitting = (layer.align === 'center' ? [layer] : [layer, mirrored]).find((label) => {
       const box = labelBox(pen, label, plot, axis);
-      return [box.x, box.x + box.w].every(isInside) && !taken.some((note) => overlaps(grown(note, 2), box));
+      return (
+        [box.x, box.x + box.w].every(isInside) && !taken.some((note) => overlaps(inflateRect(note, 2), box))
+      );
     });
     if (fitting !== undefined) taken.push(labelBox(pen, fitting, plot, axis));
     return fitting ?? [];
@@ -87,7 +89,7 @@ export function labelBoxes(pen: Pen, plot: Plot, axis: TimeAxis): Rect[] {
 
 function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis: TimeAxis): Rect {
   const { sample, offset } = label;
-  return boxOf(pen, {
+  return textBoxOf(pen, {
     ...label,
     is: 'text',
     x: xOf(axis, sample.at) + offset.x,
@@ -103,7 +105,7 @@ function titleBox(pen: Pen, layout: StageLayout): Rect {
   return rect(left, top + (height - h) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, h);
 }
 
-export function boxOf(pen: Pen, note: Text): Rect {
+export function textBoxOf(pen: Pen, note: Text): Rect {
   const [w, h] = [widthOf(pen, note.words, note), heightOf(pen, note)];
   const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
   return rect(note.x - before, note.y - h / 2, w, h);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WriteRow } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { writeWords } from './chart-readout.tsx';
+import { writeTooltipText } from './chart-readout.tsx';
 
 const NOW = 5_000_000;
 const WRITE: WriteRow = {
@@ -10,8 +10,8 @@ const WRITE: WriteRow = {
 };
 
 test('a write shows its latency, key, start and retries', () => {
-  expect(writeWords(WRITE, NOW)).toBe('464 ms · put apple\nsent at 4.330 s · 8 retries');
-  expect(writeWords({ ...WRITE, retries: 0 }, NOW)).toContain('no retries');
+  expect(writeTooltipText(WRITE, NOW)).toBe('464 ms · put apple\nsent at 4.330 s · 8 retries');
+  expect(writeTooltipText({ ...WRITE, retries: 0 }, NOW)).toContain('no retries');
 });
 
 test.each<[Partial<WriteRow>, string]>([
@@ -21,9 +21,9 @@ test.each<[Partial<WriteRow>, string]>([
   [{ outcome: 'failed', isAborted: true }, '464 ms · aborted'],
   [{ outcome: 'unknown' }, '464 ms · outcome unknown'],
 ])('one without a plain answer says so: %j', (changes, words) => {
-  expect(writeWords({ ...WRITE, ...changes }, NOW)).toContain(`${words} · put apple`);
+  expect(writeTooltipText({ ...WRITE, ...changes }, NOW)).toContain(`${words} · put apple`);
 });
 
 test('a long key is cut between two characters', () => {
-  expect(writeWords({ ...WRITE, key: '🍎'.repeat(40) }, NOW)).toContain(`put ${'🍎'.repeat(32)}…\n`);
+  expect(writeTooltipText({ ...WRITE, key: '🍎'.repeat(40) }, NOW)).toContain(`put ${'🍎'.repeat(32)}…\n`);
 });

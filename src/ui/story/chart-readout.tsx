@@ -4,7 +4,7 @@ import { formatDuration, formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { keyInSentence } from '../base/short.ts';
-import { endOf } from '../chart/latency.ts';
+import { writeEndSample } from '../chart/latency.ts';
 import type { Readout } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
@@ -12,10 +12,10 @@ import { say } from '../strings/index.ts';
 const TIP_PX = 54;
 
 /** Returns the tooltip text for a write's dot. */
-export function writeWords(write: WriteRow, now: SimTime): string {
+export function writeTooltipText(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
   const took = [
-    formatDuration(endOf(write, now).value),
+    formatDuration(writeEndSample(write, now).value),
     words[fateOf(write, now)],
     `${write.op} ${keyInSentence(write.key)}`,
   ];

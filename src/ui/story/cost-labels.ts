@@ -1,26 +1,26 @@
 import { rootsOf } from '../../model/cause.ts';
 import { greatestFirst } from '../../model/cost.ts';
-import type { Cost, CostCause } from '../../model/cost.ts';
+import type { Disruption, DisruptionCause } from '../../model/cost.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Stretch } from '../../model/waterfall.ts';
+import type { TimeInterval } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { tellOnStage } from '../base/cause-words.ts';
-import { silencesOf } from '../chart/silence.ts';
+import { describeCause } from '../base/cause-words.ts';
+import { mergeGaps } from '../chart/silence.ts';
 import type { ChartId } from '../stage/layout.ts';
-import { columnOf } from './design-curves.ts';
+import { seriesSamples } from './design-curves.ts';
 
 /** Chooses the labels that name the causes of a plot's outages and spikes. `cost-notes.ts` places them. */
 
 /** The metric that a plot shows. */
-export type Quantity = ChartId | 'reads';
+export type PlotMetric = ChartId | 'reads';
 
 export interface Label {
-  readonly cost: Cost;
-  readonly cause: CostCause;
+  readonly cost: Disruption;
+  readonly cause: DisruptionCause;
   readonly words: string;
   readonly from: SimTime;
 }
@@ -40,8 +40,14 @@ const TEETH_US = 500_000;
  * Returns the costs (outages and spikes) that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming
  * cluster has its own plot.
  */
-export function costsOn(quantity: Quantity, place: number, known: Known, frame: Frame, now: SimTime): Cost[] {
-  const of = (kind: Cost['of']) =>
+export function costsOn(
+  quantity: PlotMetric,
+  place: number,
+  known: Known,
+  frame: Frame,
+  now: SimTime,
+): Disruption[] {
+  const of = (kind: Disruption['of']) =>
     greatestFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
   const { streams, outcome } = frame;
   switch (quantity) {
@@ -52,7 +58,7 @@ export function costsOn(quantity: Quantity, place: number, known: Known, frame: 
         streams.length === 1 ? place === 0 : id.startsWith(`${streams[place]?.id}/`),
       );
     case 'latency':
-      return silencesOf(outcome.service.gaps, now).flatMap((silence) => outagesIn(silence, of('writes')));
+      return mergeGaps(outcome.service.gaps, now).flatMap((silence) => outagesIn(silence, of('writes')));
     case 'lag':
       return of('changefeed');
     case 'rpo':
@@ -63,13 +69,13 @@ export function costsOn(quantity: Quantity, place: number, known: Known, frame: 
 }
 
 /** Returns a label for each root cause. Many views or readers can wait for the same thing at once, which gets only one label. */
-export function labelsOf(costs: readonly Cost[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
+export function labelsOf(costs: readonly Disruption[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
   const all = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
       rootsOf(cause).map((says) => ({
         cost,
         cause,
-        words: tellOnStage(says, names),
+        words: describeCause(says, names),
         from: Math.max(cause.from, cost.from),
       })),
     ),
@@ -83,7 +89,7 @@ export function labelsOf(costs: readonly Cost[], names: Pick<Frame, 'azs' | 'tab
  * Returns the write outages within a gap in service. Each starts no earlier than the shaded gap, because cached timestamps or a lack of
  * writes can hide a wait for a while.
  */
-function outagesIn(silence: Stretch, outages: readonly Cost[]): Cost[] {
+function outagesIn(silence: TimeInterval, outages: readonly Disruption[]): Disruption[] {
   // Skip waits whose main cause is a retry: finishing a request is ordinary work.
   const own = outages.filter(
     (cost) => isDuring(silence, cost) && cost.causes[0]?.says[0] !== 'cause.retrying',
@@ -99,15 +105,18 @@ function outagesIn(silence: Stretch, outages: readonly Cost[]): Cost[] {
  * True if a failure raised the data at risk above its normal peaks. Without a redo log, it is a sawtooth that rises up to a syncpoint
  * interval above the normal lag.
  */
-function raisesRisk({ id, from, to, peak, causes: [main] }: Cost, { scenario, series }: Known): boolean {
+function raisesRisk(
+  { id, from, to, peak, causes: [main] }: Disruption,
+  { scenario, series }: Known,
+): boolean {
   if (peak === null || main?.isFailure !== true) return false;
   const spec = scenario?.cluster.changefeeds.find((each) => each.id === id);
   const intervalUs = spec?.redo === undefined ? (spec?.syncpointIntervalUs ?? 0) : 0;
-  return columnOf(series, 'data-at-risk', from, to, US_PER_MS).some(
+  return seriesSamples(series, 'data-at-risk', from, to, US_PER_MS).some(
     ({ value }) => value > intervalUs + peak.usualUs + TEETH_US,
   );
 }
 
-function isDuring(a: Stretch, b: Stretch): boolean {
+function isDuring(a: TimeInterval, b: TimeInterval): boolean {
   return a.from <= b.to && b.from <= a.to;
 }

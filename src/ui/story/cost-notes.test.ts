@@ -1,13 +1,22 @@
 import { expect, test } from 'vitest';
-import type { Cost } from '../../model/cost.ts';
+import type { Disruption } from '../../model/cost.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { depthScale } from '../chart/scales.ts';
-import { AXIS, contextWith, journalWith, LOWER, placesOf, S, UPPER, waitingFor } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import {
+  AXIS,
+  contextWith,
+  journalWith,
+  LOWER_PLOT_BOX,
+  textPositionsOf,
+  S,
+  UPPER_PLOT_BOX,
+  outcomeWithWait,
+} from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { costsOn, labelsOf } from './cost-labels.ts';
@@ -16,7 +25,7 @@ import { costNotes } from './cost-notes.ts';
 const FRAME = { azs: [] } as Partial<Frame> as Frame;
 const down = (process: string) => ['cause.down', process] as const;
 
-function spike(from: number, to: number, says: CauseStatement, isFailure = true): Cost {
+function spike(from: number, to: number, says: CauseStatement, isFailure = true): Disruption {
   return {
     ...{ of: 'changefeed', id: 'cf-1', from: from * S, to: to * S },
     peak: { at: to * S, us: 3 * S, usualUs: S },
@@ -35,7 +44,7 @@ test('each root has a label, and one that two costs share at a time is told once
 });
 
 test('data at risk is labelled only where a failure lifts it above its teeth', () => {
-  const isLabelled = (cost: Cost, riskMs: number, spec: object) => {
+  const isLabelled = (cost: Disruption, riskMs: number, spec: object) => {
     const scenario = { cluster: { changefeeds: [{ id: 'cf-1', ...spec }] } };
     const series = {
       t: Float64Array.of(2 * S),
@@ -54,14 +63,19 @@ test('data at risk is labelled only where a failure lifts it above its teeth', (
 });
 
 /**
- * Returns the cause labels of a test plot. In `LOWER`, a peak of 3 s is at y = 450. The label 'pd-1 is down' is 88.5 px wide, with 3 px at
+ * Returns the cause labels of a test plot. In `LOWER_PLOT_BOX`, a peak of 3 s is at y = 450. The label 'pd-1 is down' is 88.5 px wide, with 3 px at
  * each side.
  */
-function notesOn(costs: Cost[], parts: Sketch<PaintContext> = {}, taken: Rect[] = [], box = LOWER) {
+function notesOn(
+  costs: Disruption[],
+  parts: DeepPartial<PaintContext> = {},
+  taken: Rect[] = [],
+  box = LOWER_PLOT_BOX,
+) {
   const context = contextWith({ state: { journal: journalWith({ costs }) }, ...parts });
   const notes = costNotes(context, AXIS, [{ box, scale: depthScale(4 * S, 4 * S), layers: [] }], taken);
   const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
-  return { ...notes, dots, places: placesOf(notes.shapes) };
+  return { ...notes, dots, places: textPositionsOf(notes.shapes) };
 }
 const PD_1 = spike(2, 3, down('pd-1'));
 
@@ -121,22 +135,28 @@ test('each plot has the costs of its own quantity', () => {
     ...spike(2, 3, down(of)),
     of,
   }));
-  const frame = { outcome: waitingFor(2_000), streams: [{ id: 'x' }] };
-  const wordsOn = (box: Rect, layout: Sketch<PaintContext['layout']> = {}) =>
+  const frame = { outcome: outcomeWithWait(2_000), streams: [{ id: 'x' }] };
+  const wordsOn = (box: Rect, layout: DeepPartial<PaintContext['layout']> = {}) =>
     Object.keys(notesOn(costs, { frame, layout }, [], box).places).join();
-  expect([wordsOn(LOWER), wordsOn(UPPER)]).toEqual(['changefeed is down', 'writes is down']);
-  expect([UPPER, LOWER].map((box) => wordsOn(box, { showsReads: true }))).toEqual(['reader is down', '']);
-  expect(wordsOn(UPPER, { chart: 'view-age' })).toBe('view is down');
+  expect([wordsOn(LOWER_PLOT_BOX), wordsOn(UPPER_PLOT_BOX)]).toEqual([
+    'changefeed is down',
+    'writes is down',
+  ]);
+  expect([UPPER_PLOT_BOX, LOWER_PLOT_BOX].map((box) => wordsOn(box, { showsReads: true }))).toEqual([
+    'reader is down',
+    '',
+  ]);
+  expect(wordsOn(UPPER_PLOT_BOX, { chart: 'view-age' })).toBe('view is down');
 });
 
 test('an outage is told from the start of its shade, by its failures if it has any, and never by a retry', () => {
-  const outage = (...given: Parameters<typeof spike>): Cost => ({ ...spike(...given), of: 'writes' });
-  const told = (...costs: Cost[]) =>
+  const outage = (...given: Parameters<typeof spike>): Disruption => ({ ...spike(...given), of: 'writes' });
+  const told = (...costs: Disruption[]) =>
     costsOn(
       'latency',
       0,
       { scenario: null, series: null, journal: { costs } },
-      { ...FRAME, outcome: waitingFor(2_000) },
+      { ...FRAME, outcome: outcomeWithWait(2_000) },
       4 * S,
     ).map(({ from, to }) => [from / S, to / S]);
   const wait = outage(3, 4, ['cause.no-owner'], false);
@@ -146,5 +166,5 @@ test('an outage is told from the start of its shade, by its failures if it has a
 });
 
 test('a label that is wider than its plot is shortened', () => {
-  expect(Object.keys(notesOn([PD_1], {}, [], { ...LOWER, w: 90 }).places)).toEqual(['pd-1 is do…']);
+  expect(Object.keys(notesOn([PD_1], {}, [], { ...LOWER_PLOT_BOX, w: 90 }).places)).toEqual(['pd-1 is do…']);
 });

@@ -1,7 +1,7 @@
 import { haveSameRoot } from '../../model/cause.ts';
-import type { Cost } from '../../model/cost.ts';
+import type { Disruption } from '../../model/cost.ts';
 import type { LagId } from '../../model/waterfall.ts';
-import { clamp, grown, overlaps, rect } from '../base/geometry.ts';
+import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { shortened, widthOf } from '../base/pen.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
@@ -12,7 +12,7 @@ import { xOf } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { costsOn, labelsOf } from './cost-labels.ts';
-import type { Label, Quantity } from './cost-labels.ts';
+import type { Label, PlotMetric } from './cost-labels.ts';
 
 const ROW_PX = 15;
 const PADDING_PX = 3;
@@ -67,7 +67,7 @@ export function costNotes(
     for (const { id, peak } of new Set(labels.map(({ cost }) => cost))) {
       if (peak === null || peak.at < axis.window.from || peak.at > axis.window.to) continue;
       const [x, y] = [xOf(axis, peak.at), clamp(yOf(plot, peak.us), plot.box.y, plot.box.y + plot.box.h)];
-      spots.push({ box: grown(rect(x, y, 0, 0), PEAK_REACH_PX), lag: { id, at: peak.at } });
+      spots.push({ box: inflateRect(rect(x, y, 0, 0), PEAK_REACH_PX), lag: { id, at: peak.at } });
       if (peak.at < (state.journal?.to ?? 0))
         dots.push({ is: 'circles', points: [{ x, y }], radius: 3.5, colour: colours.accent });
     }
@@ -83,7 +83,7 @@ export function costNotes(
   return { shapes: [...shapes, ...dots], boxes: placed.map(({ box }) => box), spots: [...links, ...spots] };
 }
 
-function quantityOf({ layout }: PaintContext, { box }: Plot): Quantity | null {
+function quantityOf({ layout }: PaintContext, { box }: Plot): PlotMetric | null {
   if (layout.showsReads) return box === layout.latency ? 'reads' : null;
   if (layout.chart === 'view-age') return 'view-age';
   if (box === layout.latency) return 'latency';
@@ -100,8 +100,8 @@ function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: Pai
  * Returns the part of a plot where a cost's label may go: between the peaks of the previous and the next cost. A label above such a peak
  * would read as that peak's cause.
  */
-function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeAxis): Rect {
-  const peaksOf = (some: readonly Cost[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
+function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
+  const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
   const others = all.filter(
     (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
   );

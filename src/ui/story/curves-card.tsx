@@ -3,8 +3,8 @@ import { RANGE_MIN_US, type RangeFigures } from '../../model/range.ts';
 import type { LineId } from '../../model/series.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { PHONE_PX } from '../base/geometry.ts';
-import { LineKey } from '../chart/line-key.tsx';
-import { curvesOnOffer, isAge } from '../chart/series-style.ts';
+import { LegendLine } from '../chart/line-key.tsx';
+import { optionalCurves, isViewAgeSeries } from '../chart/series-style.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { rangeName } from '../narration/range-table.ts';
 import { windowOf } from '../state/chart-window.ts';
@@ -12,7 +12,7 @@ import { selectRange } from '../state/range.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { offersTradeOff, showsAxisSwitch } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from '../widgets/card-button.tsx';
+import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FiguresTable } from '../widgets/figures-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { AxisSwitch } from './axis-switch.tsx';
@@ -25,7 +25,7 @@ interface Question {
 /** The gap beside the card, in pixels, that keeps the labels of the chart's axis visible. */
 const AXIS_PX = 56;
 
-interface Props extends CardPlace {
+interface Props extends CardAnchorProps {
   readonly design: DesignId | null;
   readonly questions: readonly Question[];
 }
@@ -59,10 +59,14 @@ export function CurvesCard({ design, questions, ...place }: Props) {
         </div>
       )}
       <ShownFigures design={design} onSelect={place.onClose} />
-      {curvesOnOffer(series, colours).map(({ id, name, stroke }) => (
-        <label key={id} className={row} title={isAge(id) ? say.streams.age(name) : say.seriesLong[id]}>
+      {optionalCurves(series, colours).map(({ id, name, stroke }) => (
+        <label
+          key={id}
+          className={row}
+          title={isViewAgeSeries(id) ? say.streams.age(name) : say.seriesLong[id]}
+        >
           <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggle(id)} />
-          <LineKey stroke={stroke} length={18} />
+          <LegendLine stroke={stroke} length={18} />
           <span className="flex-1">{name}</span>
         </label>
       ))}

@@ -4,16 +4,16 @@ import { linearScale } from '../chart/scales.ts';
 import {
   AXIS,
   contextWith,
-  inMs,
+  formatSamplesInMs,
   layersOf,
   MS,
   NO_EASING,
-  placesOf,
+  textPositionsOf,
   S,
   seriesOf,
-  UPPER,
+  UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
-import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
+import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
 
 const endingAt = (value: number, words = String(value)): DesignCurve => ({
@@ -24,15 +24,15 @@ const endingAt = (value: number, words = String(value)): DesignCurve => ({
 
 test('a column has what was measured from one bucket before the window up to the playhead', () => {
   const series = seriesOf({ 'data-at-risk': [1, 2, Number.NaN, 4, 5] });
-  expect(inMs(columnOf(series, 'data-at-risk', 2 * S, 3 * S, MS))).toBe('1000:2 3000:4');
-  expect(columnOf(series, 'checkpoint-lag', 0, 3 * S, MS)).toEqual([]);
-  expect(columnOf(null, 'data-at-risk', 0, 3 * S, MS)).toEqual([]);
+  expect(formatSamplesInMs(seriesSamples(series, 'data-at-risk', 2 * S, 3 * S, MS))).toBe('1000:2 3000:4');
+  expect(seriesSamples(series, 'checkpoint-lag', 0, 3 * S, MS)).toEqual([]);
+  expect(seriesSamples(null, 'data-at-risk', 0, 3 * S, MS)).toEqual([]);
 });
 
 test('the scale ends at a round value 15 % above all curves, and has no tick at its edges', () => {
   const scaleOf = (...values: number[]) => {
     const curves = values.map((value) => endingAt(value));
-    return valuesOf(contextWith(), UPPER, curves, { least: 10, label: String }, NO_EASING).scale;
+    return valueAxisFor(contextWith(), UPPER_PLOT_BOX, curves, { least: 10, label: String }, NO_EASING).scale;
   };
   expect([scaleOf(1).heightOf(15), scaleOf(28, 12).heightOf(40)]).toEqual([1, 1]);
   expect(scaleOf(28).ticks(4)).toEqual([10, 20, 30]);
@@ -42,22 +42,22 @@ test('a curve breaks at its gaps, is filled if asked, and ends in a dot', () => 
   const samples = [1, 2, 4].map((at) => ({ at: at * S, value: MS }));
   const layers = curveLayers([{ ...endingAt(1), samples, gapUs: 1.5 * S, isFilled: true }]);
   const drawn = (kind: 'curve' | 'area' | 'dots') =>
-    layersOf({ layers }, kind).map((each) => inMs(each.samples));
+    layersOf({ layers }, kind).map((each) => formatSamplesInMs(each.samples));
   expect(drawn('curve')).toEqual(['1000:1 2000:1', '4000:1']);
   expect(drawn('area')).toEqual(drawn('curve'));
   expect(drawn('dots')).toEqual(['4000:1']);
 });
 
 test('figures stand at the ends of their curves, 42 px apart and inside the plot, as many as fit', () => {
-  const heightsOf = (curves: DesignCurve[], box = UPPER, top = 0) => {
+  const heightsOf = (curves: DesignCurve[], box = UPPER_PLOT_BOX, top = 0) => {
     const values = { box, scale: linearScale(200), padding: { top, bottom: 0 } };
-    const places = Object.entries(placesOf(curveFigures(contextWith(), AXIS, values, curves)));
+    const places = Object.entries(textPositionsOf(curveEndLabels(contextWith(), AXIS, values, curves)));
     return Object.fromEntries(places.flatMap(([words, [, y]]) => (words === '' ? [] : [[words, y]])));
   };
   expect(heightsOf([endingAt(50), endingAt(150)])).toEqual({ 150: 96, 50: 196 });
   expect(heightsOf([endingAt(140), endingAt(150)])).toEqual({ 150: 96, 140: 138 });
   expect(heightsOf([endingAt(0), endingAt(1)])).toEqual({ 1: 178.6, 0: 220.6 });
-  expect(heightsOf([endingAt(200)], UPPER, 20)).toEqual({ 200: 84 });
+  expect(heightsOf([endingAt(200)], UPPER_PLOT_BOX, 20)).toEqual({ 200: 84 });
   expect(heightsOf([endingAt(0), endingAt(200)], rect(100, 50, 400, 80))).toEqual({ 200: 64 });
   expect(
     heightsOf([
@@ -69,6 +69,10 @@ test('figures stand at the ends of their curves, 42 px apart and inside the plot
 
 test('the key stands above the right corner, if it fits beside the title and the chart is not stacked', () => {
   const keyOf = (letters: number, isStacked = false) =>
-    Object.values(placesOf(keyNote(contextWith({ layout: { isStacked } }), UPPER, 'x'.repeat(letters))));
+    Object.values(
+      textPositionsOf(
+        legendNote(contextWith({ layout: { isStacked } }), UPPER_PLOT_BOX, 'x'.repeat(letters)),
+      ),
+    );
   expect([keyOf(37), keyOf(38), keyOf(5, true)]).toEqual([[[500, 36]], [], []]);
 });

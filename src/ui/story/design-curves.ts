@@ -10,11 +10,11 @@ import { yOf } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { figureNotes } from '../chart/stage-notes.ts';
+import { playheadValueShapes } from '../chart/stage-notes.ts';
 import { roundUp } from '../chart/ticks.ts';
-import { titleRiseOf } from '../stage/layout.ts';
+import { chartTitleOffset } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { highestOf } from './added-curves.ts';
+import { highestValueOf } from './added-curves.ts';
 
 /** Helpers shared by the plots of all designs: a curve for each compared run, with its current value beside the playhead. */
 
@@ -36,7 +36,7 @@ export interface DesignCurve {
  * Returns a series' samples from just before `from` up to `now`, multiplied by `factor`. Each is at the start of its bucket, where it was
  * sampled.
  */
-export function columnOf(
+export function seriesSamples(
   series: SeriesWindow | null,
   id: LineId,
   from: SimTime,
@@ -53,14 +53,14 @@ export function columnOf(
 }
 
 /** Returns a value axis from 0 to a round value above all curves and above `least`. */
-export function valuesOf(
+export function valueAxisFor(
   { layout, colours }: PaintContext,
   box: Rect,
   curves: readonly DesignCurve[],
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
   ease: Ease,
 ): ValueAxis {
-  const goal = roundUp(Math.max(least, highestOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
+  const goal = roundUp(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
   const top = ease('design', goal);
   const ticks = (count: number) =>
     linearScale(goal)
@@ -94,7 +94,7 @@ function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
 }
 
 /** Places each curve's current value at the end of the curve, or as near as the other values allow. */
-export function curveFigures(
+export function curveEndLabels(
   context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,
@@ -116,15 +116,15 @@ export function curveFigures(
   return placed.flatMap(({ words, meaning, colour, y }, i) => {
     const lowest = box.y + box.h - room * (placed.length - i - 0.3);
     above = clamp(Math.max(y, above + room), highest, Math.max(highest, lowest));
-    return figureNotes(context, axis, above, words, meaning, colour);
+    return playheadValueShapes(context, axis, above, words, meaning, colour);
   });
 }
 
 /** Returns a note right of the chart's title that explains the plotted metric, if there is room. */
-export function keyNote(context: PaintContext, box: Rect, words: string): Shape[] {
+export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
   if (layout.isStacked || widthOf(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
     return [];
-  return [text(words, box.x + box.w, box.y - titleRiseOf(layout) + 2, lettering)];
+  return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, lettering)];
 }

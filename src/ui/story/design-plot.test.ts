@@ -2,19 +2,19 @@ import { expect, test } from 'vitest';
 import {
   AXIS,
   contextWith,
-  inMs,
+  formatSamplesInMs,
   journalWith,
   layersOf,
   MS,
   NO_EASING,
-  placesOf,
+  textPositionsOf,
   pointsOf,
   S,
   seriesOf,
   textsOf,
-  UPPER,
+  UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { designPlot } from './design-plot.ts';
@@ -30,11 +30,13 @@ const compared = (own: ReturnType<typeof side>, baseline: ReturnType<typeof side
   comparison: { design: 'ticdc', own, baseline } as const,
 });
 
-function drawn(parts: Sketch<PaintContext>, chart: Parameters<typeof designPlot>[2] = 'lag') {
-  const context = contextWith({ ...parts, layout: { panels: [UPPER], chart, ...parts.layout } });
+function drawn(parts: DeepPartial<PaintContext>, chart: Parameters<typeof designPlot>[2] = 'lag') {
+  const context = contextWith({ ...parts, layout: { panels: [UPPER_PLOT_BOX], chart, ...parts.layout } });
   const plot = designPlot(context, AXIS, chart, NO_EASING);
-  const curves = layersOf(plot, 'curve').map(({ colour, samples }) => `${colour} ${inMs(samples)}`);
-  return { plot, curves, notes: placesOf(plot.notes), parts: context.parts };
+  const curves = layersOf(plot, 'curve').map(
+    ({ colour, samples }) => `${colour} ${formatSamplesInMs(samples)}`,
+  );
+  return { plot, curves, notes: textPositionsOf(plot.notes), parts: context.parts };
 }
 
 test('the run’s curve lies on its baseline’s grey one, and each ends in its present figure and name', () => {

@@ -5,22 +5,22 @@ import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { lagsUntil } from '../chart/lag.ts';
-import { twinStyle } from '../chart/latency.ts';
-import { describeAs } from '../chart/readout.ts';
+import { comparisonLineStyle } from '../chart/latency.ts';
+import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
 import { nameOfSide } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
-import { curveOf } from '../stage/scene.ts';
+import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { comparedNow } from '../state/baseline.ts';
-import { bytes, seconds, tenths } from '../strings/format.ts';
+import { currentComparison } from '../state/baseline.ts';
+import { bytes, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { sidesOf } from '../subjects/sides.ts';
-import type { Side } from '../subjects/sides.ts';
-import { boxOf } from './chart-notes.ts';
-import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
+import type { ComparisonSide } from '../subjects/sides.ts';
+import { textBoxOf } from './chart-notes.ts';
+import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
 import type { FigureId } from '../../model/figure-table.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -49,7 +49,13 @@ const TITLE_LINE_PX = 19;
  */
 const GAP_US = US_PER_S;
 
-const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths, exact: formatDuration };
+const AGE = {
+  factor: US_PER_MS,
+  least: US_PER_S,
+  label: seconds,
+  format: secondsWithTenths,
+  exact: formatDuration,
+};
 const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
   lag: { column: 'checkpoint-lag', present: 'lagMs', ...AGE },
   rpo: { column: 'data-at-risk', present: 'atRiskMs', ...AGE },
@@ -67,9 +73,9 @@ const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
 export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, ease: Ease): Plot {
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
-  const compared = comparedNow(state);
+  const compared = currentComparison(state);
   const [own, baseline] = compared === null ? [] : sidesOf(compared);
-  const curve = (side: Side | undefined, isOwn: boolean): DesignCurve => {
+  const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
     const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
     const meaning = side === undefined || baseline === undefined ? '' : nameOfSide(side, 'short');
@@ -79,14 +85,14 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
       colour: isOwn ? colours.deep : colours.ink3,
       figure: value === null ? null : { words: quantity.format(value), meaning },
       isFilled: isOwn,
-      describe: describeAs(meaning || say.designs.charts[chart].title, quantity.exact),
+      describe: tooltipFormatter(meaning || say.designs.charts[chart].title, quantity.exact),
     };
   };
   const curves = [curve(own, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
   const box = must(layout.panels[0], 'the panel of a design');
   const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
-  const values = { ...valuesOf(context, box, curves, quantity, ease), padding };
-  const figures = curveFigures(context, axis, values, curves);
+  const values = { ...valueAxisFor(context, box, curves, quantity, ease), padding };
+  const figures = curveEndLabels(context, axis, values, curves);
   nameBaseline(context, figures, curves[1]);
   return {
     ...values,
@@ -97,7 +103,7 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
       ...(baseline === undefined ? withoutClick(context, chart) : []),
     ],
     notes: [
-      ...keyNote(context, box, say.designs.charts[chart].key),
+      ...legendNote(context, box, say.designs.charts[chart].key),
       ...(layout.isStacked && baseline !== undefined ? [baselineNote(context, box, baseline)] : []),
       ...figures,
     ],
@@ -115,7 +121,7 @@ function nameBaseline(
   const isOfBaseline = (note: Text) =>
     note.words === meaning || (note.words === words && note.colour === baseline?.colour);
   const [top, bottom = top] = notes.flatMap((note) =>
-    note.is === 'text' && isOfBaseline(note) ? boxOf(context, note) : [],
+    note.is === 'text' && isOfBaseline(note) ? textBoxOf(context, note) : [],
   );
   if (top !== undefined && bottom !== undefined)
     context.parts.push([
@@ -128,11 +134,11 @@ function nameBaseline(
 function lineOf(
   quantity: Quantity,
   series: SeriesWindow | null,
-  side: Side | undefined,
+  side: ComparisonSide | undefined,
   from: SimTime,
   now: SimTime,
 ) {
-  const measured = columnOf(series, quantity.column, from, now, quantity.factor);
+  const measured = seriesSamples(series, quantity.column, from, now, quantity.factor);
   if (quantity.present === undefined || side === undefined) {
     const gapUs = Math.max(GAP_US, 2 * (series?.bucketUs ?? 0));
     return {
@@ -150,7 +156,7 @@ function lineOf(
 }
 
 /** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */
-function baselineNote({ colours }: PaintContext, box: Rect, baseline: Side): Shape {
+function baselineNote({ colours }: PaintContext, box: Rect, baseline: ComparisonSide): Shape {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
   return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);
 }
@@ -160,9 +166,9 @@ function withoutClick(
   chart: Chart,
 ): PlotLayer[] {
   if (chart !== 'lag' || !narrative.compares || experiment === null || episode === null) return [];
-  const curve = curveOf(experiment.without.lags, changefeed);
+  const curve = lagCurveOf(experiment.without.lags, changefeed);
   const samples =
     curve === undefined ? [] : lagsUntil(curve, experiment.without.to).filter(({ at }) => at >= episode.from);
-  const describe = describeAs(say.range.otherRun(say.story.chart.lag));
-  return [{ is: 'curve', samples, ...twinStyle(colours), opacity: 0.55, describe }];
+  const describe = tooltipFormatter(say.range.otherRun(say.story.chart.lag));
+  return [{ is: 'curve', samples, ...comparisonLineStyle(colours), opacity: 0.55, describe }];
 }

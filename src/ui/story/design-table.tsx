@@ -1,11 +1,11 @@
-import { columnsOf, nameOfSide, rowsOf } from '../narration/design-table.ts';
-import { comparedNow } from '../state/baseline.ts';
+import { designColumns, nameOfSide, designTableRows } from '../narration/design-table.ts';
+import { currentComparison } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { usePage } from '../state/context.ts';
-import { canExplain, explainWorstLag } from '../state/explain.ts';
-import { tenths } from '../strings/format.ts';
-import { FigureName } from './figure-name.tsx';
+import { canOpenWaterfall, explainWorstLag } from '../state/explain.ts';
+import { secondsWithTenths } from '../strings/format.ts';
+import { MetricRowHeader } from './figure-name.tsx';
 
 /**
  * A table of a design's metrics beside its baseline's: since the user's action, or else for the whole run. The baseline run lacks the
@@ -13,17 +13,19 @@ import { FigureName } from './figure-name.tsx';
  */
 export function DesignTable({ state }: { state: UiState }) {
   const { controller } = usePage();
-  const compared = comparedNow(state);
+  const compared = currentComparison(state);
   if (compared === null)
     return <p className="chart-voice h-full content-center text-center">{say.waiting.twin}</p>;
-  const sides = columnsOf(compared);
+  const sides = designColumns(compared);
   const { summary, frame } = compared.own;
   const whole = frame.run === 'running' ? say.designs.soFar : say.designs.wholeRun;
   return (
     <table className="stage-table" data-design={compared.design}>
       <thead>
         <tr>
-          <th scope="col">{summary.from === 0 ? whole : say.designs.since(tenths(summary.from))}</th>
+          <th scope="col">
+            {summary.from === 0 ? whole : say.designs.since(secondsWithTenths(summary.from))}
+          </th>
           {sides.map((side) => (
             <th key={nameOfSide(side, 'short')} scope="col">
               {nameOfSide(side, 'short')}
@@ -32,13 +34,13 @@ export function DesignTable({ state }: { state: UiState }) {
         </tr>
       </thead>
       <tbody>
-        {rowsOf(compared.design, sides).map(({ id, name, cells }) => (
+        {designTableRows(compared.design, sides).map(({ id, name, cells }) => (
           <tr key={name}>
-            <FigureName
+            <MetricRowHeader
               name={name}
               question={say.story.chart.explainLag}
               ask={
-                id === 'worstLagMs' && canExplain(state)
+                id === 'worstLagMs' && canOpenWaterfall(state)
                   ? () => explainWorstLag(controller, summary.from, frame.at, null)
                   : null
               }

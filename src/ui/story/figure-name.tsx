@@ -1,5 +1,9 @@
 /** The header of a table row. It is a button if the row's value can be explained. */
-export function FigureName(props: { name: string; question: string; ask: (() => Promise<void>) | null }) {
+export function MetricRowHeader(props: {
+  name: string;
+  question: string;
+  ask: (() => Promise<void>) | null;
+}) {
   const { name, question, ask } = props;
   return (
     <th scope="row">

@@ -5,17 +5,17 @@ import { depthScale } from '../chart/scales.ts';
 import {
   AXIS,
   contextWith,
-  inMs,
+  formatSamplesInMs,
   journalWith,
   layersOf,
-  LOWER,
+  LOWER_PLOT_BOX,
   MS,
-  placesOf,
+  textPositionsOf,
   pointsOf,
-  readingOf,
+  firstTooltipLine,
   S,
 } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 import { lagPlot, worstLagIn } from './lag-plot.ts';
@@ -34,9 +34,9 @@ const checkpoint = (atMs: number, ageMs: number) => ({
 });
 
 /** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */
-function plotOf(lags: LagCurve[], { state, ...rest }: Sketch<PaintContext> = {}) {
+function plotOf(lags: LagCurve[], { state, ...rest }: DeepPartial<PaintContext> = {}) {
   const context = contextWith({ state: { journal: journalWith({ lags }), ...state }, ...rest });
-  return lagPlot(context, AXIS, LOWER, depthScale(4 * S, 4 * S));
+  return lagPlot(context, AXIS, LOWER_PLOT_BOX, depthScale(4 * S, 4 * S));
 }
 
 test('the worst lag is the highest peak in view, or the present age of the checkpoint', () => {
@@ -54,7 +54,7 @@ test('the top edge is labelled as now, except on a phone', () => {
 test('the title stands at the bottom, and on a phone moves up if the curve begins in the lower half', () => {
   const titleAt = (ms: number, isStacked: boolean) => {
     const lags = [curve([1_400, 4_000 - ms], [1_600, ms], [3_000, 4_000 - ms])];
-    return placesOf(plotOf(lags, { layout: { isStacked } }).notes)[words.lag];
+    return textPositionsOf(plotOf(lags, { layout: { isStacked } }).notes)[words.lag];
   };
   expect([titleAt(3_000, false), titleAt(1_000, true), titleAt(3_000, true)]).toEqual([
     [110, 484],
@@ -66,7 +66,7 @@ test('the title stands at the bottom, and on a phone moves up if the curve begin
 test('the chosen changefeed has the thick curve, and curves are named after their changefeeds if there are several', () => {
   const [own, other] = [curve([2_000, 1_000]), { ...curve([2_000, 2_000]), changefeed: 'cf-2' }];
   const curvesOf = (...lags: LagCurve[]) =>
-    layersOf(plotOf(lags), 'curve').map((layer) => [layer.width, readingOf(layer)]);
+    layersOf(plotOf(lags), 'curve').map((layer) => [layer.width, firstTooltipLine(layer)]);
   expect(curvesOf(own)).toEqual([[2, expect.stringContaining(words.lag)]]);
   expect(curvesOf(own, other)).toEqual([
     [0.7, expect.stringContaining('cf-2')],
@@ -85,8 +85,10 @@ describe('after a click at 2 s', () => {
       effects: [{ figure: 'lag', subject: 'cf-1', a: 1_000, b: withMs }] as const,
     },
   });
-  const dashedIn = (parts: Sketch<PaintContext>) =>
-    layersOf(plotOf([spike], parts), 'curve').flatMap(({ dashes, samples }) => (dashes ? inMs(samples) : []));
+  const dashedIn = (parts: DeepPartial<PaintContext>) =>
+    layersOf(plotOf([spike], parts), 'curve').flatMap(({ dashes, samples }) =>
+      dashes ? formatSamplesInMs(samples) : [],
+    );
 
   test('the lag without it is dashed from then on, if the story compares and the other run has the changefeed', () => {
     expect(dashedIn({ state: clicked(2_400) })).toEqual(['2000:1000 3000:1000']);
@@ -97,7 +99,7 @@ describe('after a click at 2 s', () => {
   test('what it added to the lag is filled, as far as the other run has come', () => {
     const filledTo = (withMs: number) =>
       layersOf(plotOf([spike], { state: clicked(withMs) }), 'area').flatMap(({ base }) =>
-        typeof base === 'number' ? [] : inMs(base),
+        typeof base === 'number' ? [] : formatSamplesInMs(base),
       );
     expect([2_400, 900].map(filledTo)).toEqual([['2000:2000 2500:2400 3000:2000'], []]);
   });
@@ -118,11 +120,14 @@ describe('the figure', () => {
     const lags = [{ ...curve([3_900, peakMs]), checkpoint: checkpoint(3_900, ageMs) }];
     return plotOf(lags, { lagUs: 1.2 * S, state: { playing } }).notes;
   };
-  const heightOf = (...given: Parameters<typeof notesOf>) => placesOf(notesOf(...given))['1.2 s']?.[1];
+  const heightOf = (...given: Parameters<typeof notesOf>) => textPositionsOf(notesOf(...given))['1.2 s']?.[1];
 
   test('stands beside the dot that ends the curve, and stays inside the plot', () => {
     expect(notesOf(900, 1_000)).toContainEqual(expect.objectContaining({ points: [{ x: 400, y: 350 }] }));
-    expect(placesOf(notesOf(900, 1_000))).toMatchObject({ '1.2 s': [408, 346], [words.behind]: [408, 364] });
+    expect(textPositionsOf(notesOf(900, 1_000))).toMatchObject({
+      '1.2 s': [408, 346],
+      [words.behind]: [408, 364],
+    });
     expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([312, 472]);
   });
 
@@ -134,8 +139,8 @@ describe('the figure', () => {
 
   test('is what a disaster has lost once the changefeed has ended, and otherwise absent', () => {
     const recovery = { rpoMs: 1_500, way: null };
-    const notes = placesOf(plotOf([curve()], { frame: { recovery } }).notes);
+    const notes = textPositionsOf(plotOf([curve()], { frame: { recovery } }).notes);
     expect(notes).toMatchObject({ '1.5 s': [408, 396], [words.missing]: [408, 414] });
-    expect(Object.keys(placesOf(plotOf([curve()], { lagUs: S }).notes))).toEqual([words.lag]);
+    expect(Object.keys(textPositionsOf(plotOf([curve()], { lagUs: S }).notes))).toEqual([words.lag]);
   });
 });

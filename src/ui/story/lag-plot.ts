@@ -6,21 +6,21 @@ import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
-import { cutAt, lagsUntil } from '../chart/lag.ts';
-import { twinStyle } from '../chart/latency.ts';
+import { samplesFrom, lagsUntil } from '../chart/lag.ts';
+import { comparisonLineStyle } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
-import { describeAs } from '../chart/readout.ts';
+import { tooltipFormatter } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
 import { effectOn, isWorse } from '../narration/effect.ts';
-import { curveOf, worstLagOf } from '../stage/scene.ts';
+import { lagCurveOf, worstLagOf } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { brief, seconds, tenths } from '../strings/format.ts';
+import { briefDuration, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { addedKey, addedLayers } from './added-curves.ts';
-import { figureNotes, markLayers } from '../chart/stage-notes.ts';
+import { addedCurvesLegend, addedLayers } from './added-curves.ts';
+import { playheadValueShapes, markLayers } from '../chart/stage-notes.ts';
 
 /** During playback, checkpoint steps up to this fraction of the lag do not move the lag's label, which would only jitter. */
 const SMALL_TEETH = 0.2;
@@ -42,7 +42,7 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
   const top = layout.isStacked ? '' : words.now;
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
-  const curve = curveOf(curvesOf(context), changefeed);
+  const curve = lagCurveOf(curvesOf(context), changefeed);
   // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
   const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
@@ -63,7 +63,7 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
     ],
     notes: [
       title,
-      ...addedKey(context, 'lag', box, box.y + (isAtTop ? 23 : 10)),
+      ...addedCurvesLegend(context, 'lag', box, box.y + (isAtTop ? 23 : 10)),
       ...figures(context, axis, values, curve),
     ],
   };
@@ -82,13 +82,13 @@ function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, c
       ...deep,
       samples: lagsUntil(other, now),
       width: 0.7,
-      describe: describeAs(other.changefeed),
+      describe: tooltipFormatter(other.changefeed),
     })),
     {
       ...deep,
       samples,
       width: 2,
-      describe: describeAs(others.length > 0 ? curve.changefeed : say.story.chart.lag),
+      describe: tooltipFormatter(others.length > 0 ? curve.changefeed : say.story.chart.lag),
     },
     ...worstLayers(context, values, samples),
   ];
@@ -100,20 +100,20 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   const { experiment, episode } = state;
   if (!narrative.compares || experiment === null || episode === null) return [];
   const { without } = experiment;
-  const curve = curveOf(without.lags, changefeed);
+  const curve = lagCurveOf(without.lags, changefeed);
   if (curve === undefined) return [];
-  const samples = cutAt(episode.from, lagsUntil(curve, without.to));
+  const samples = samplesFrom(episode.from, lagsUntil(curve, without.to));
   const dashed: PlotLayer = {
     is: 'curve',
     samples,
-    ...twinStyle(colours),
+    ...comparisonLineStyle(colours),
     opacity: 0.55,
-    describe: describeAs(say.range.otherRun(say.story.chart.lag)),
+    describe: tooltipFormatter(say.range.otherRun(say.story.chart.lag)),
   };
   if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
   const right = xOf(axis, without.to) + 1;
-  const base = cutAt(episode.from, own).filter(({ at }) => xOf(axis, at) <= right);
+  const base = samplesFrom(episode.from, own).filter(({ at }) => xOf(axis, at) <= right);
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
 }
 
@@ -131,7 +131,7 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
     { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },
-    { is: 'label', sample, offset, words: tenths(worstUs), ...lettering },
+    { is: 'label', sample, offset, words: secondsWithTenths(worstUs), ...lettering },
   ];
 }
 
@@ -156,12 +156,19 @@ function figures(
     const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
-      ...figureNotes(context, axis, within(yOf(values, figureUs)), tenths(us), meaning, colours.deep),
+      ...playheadValueShapes(
+        context,
+        axis,
+        within(yOf(values, figureUs)),
+        secondsWithTenths(us),
+        meaning,
+        colours.deep,
+      ),
     ];
   }
   if (frame.recovery === null) return [];
-  const lost = brief(frame.recovery.rpoMs * 1_000);
-  return figureNotes(
+  const lost = briefDuration(frame.recovery.rpoMs * 1_000);
+  return playheadValueShapes(
     context,
     axis,
     within(box.y + box.h / 2),

@@ -4,19 +4,19 @@ import { yOf } from '../chart/plot.ts';
 import {
   AXIS,
   contextWith,
-  inMs,
+  formatSamplesInMs,
   journalWith,
   layersOf,
   MS,
   NO_EASING,
-  placesOf,
+  textPositionsOf,
   pointsOf,
   S,
   seriesOf,
-  waitingFor,
+  outcomeWithWait,
   writeAt,
 } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -25,19 +25,21 @@ import { latenciesIn, latencyPlot } from './latency-plot.ts';
 const words = say.story.chart;
 
 /** Returns a test latency plot. With the default median of 3 ms, the scale ends at 6 ms, and the median is at y = 150. */
-function plotOf({ state, ...rest }: Sketch<PaintContext> = {}) {
+function plotOf({ state, ...rest }: DeepPartial<PaintContext> = {}) {
   return latencyPlot(contextWith({ state: { journal: journalWith(), ...state }, ...rest }), AXIS, NO_EASING);
 }
-const notesOf = (parts?: Sketch<PaintContext>) => placesOf(plotOf(parts).notes);
-const dotsOf = (parts: Sketch<PaintContext>, colour = 'accent') =>
-  layersOf(plotOf(parts), 'dots').flatMap((dots) => (dots.colour === colour ? inMs(dots.samples) : []));
-const labelsOf = (parts: Sketch<PaintContext>) => layersOf(plotOf(parts), 'label');
+const notesOf = (parts?: DeepPartial<PaintContext>) => textPositionsOf(plotOf(parts).notes);
+const dotsOf = (parts: DeepPartial<PaintContext>, colour = 'accent') =>
+  layersOf(plotOf(parts), 'dots').flatMap((dots) =>
+    dots.colour === colour ? formatSamplesInMs(dots.samples) : [],
+  );
+const labelsOf = (parts: DeepPartial<PaintContext>) => layersOf(plotOf(parts), 'label');
 const withMedian = (writeP50Ms: number | null, failedWrites = 0) => ({
   journal: journalWith({ figures: { writeP50Ms, failedWrites } }),
 });
 
 const KILL = { at: 2 * S, do: 'kill', process: 'store-1' } as const;
-function clicked(pair: Sketch<NonNullable<UiState['experiment']>['pair']> = {}) {
+function clicked(pair: DeepPartial<NonNullable<UiState['experiment']>['pair']> = {}) {
   return {
     episode: { from: 2 * S, isMine: true, commands: [KILL] },
     experiment: {
@@ -62,7 +64,7 @@ describe('the scale', () => {
   });
 
   test('reaches the oldest write that waits, and is labelled in milliseconds', () => {
-    const { scale, grid } = plotOf({ frame: { outcome: waitingFor(1_000) } });
+    const { scale, grid } = plotOf({ frame: { outcome: outcomeWithWait(1_000) } });
     expect(scale.ticks(9).map((us) => grid?.label(us))).toEqual(['10 ms', '100 ms', '1 s']);
   });
 });
@@ -77,13 +79,13 @@ describe('the figures', () => {
   });
 
   test('have the age of a waiting write at its height, and keep the median inside the plot', () => {
-    const plot = plotOf({ frame: { outcome: waitingFor(1_000) } });
-    expect(placesOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOf(plot, S), 0);
-    expect(placesOf(plot.notes)['3.0 ms']).toEqual([408, 221.4]);
+    const plot = plotOf({ frame: { outcome: outcomeWithWait(1_000) } });
+    expect(textPositionsOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOf(plot, S), 0);
+    expect(textPositionsOf(plot.notes)['3.0 ms']).toEqual([408, 221.4]);
   });
 
   test('leave the median 44 px of room below a waiting write', () => {
-    const notes = notesOf({ frame: { outcome: waitingFor(2) } });
+    const notes = notesOf({ frame: { outcome: outcomeWithWait(2) } });
     expect(notes).toMatchObject({ '2.0 ms': [408, 175.2], '3.0 ms': [408, 219.2] });
   });
 
@@ -167,7 +169,7 @@ describe('a test write', () => {
     ] as const;
   const commands = [...split(2_000, 'old'), ...split(3_000, 'new')];
   const name = say.story.verbs.names.split;
-  const older = (tookMs: number, costs: Sketch<UiState['journal'] & object>['costs'] = []) => ({
+  const older = (tookMs: number, costs: DeepPartial<UiState['journal'] & object>['costs'] = []) => ({
     commands,
     journal: journalWith({ writes: [writeAt(1_000, 3), writeAt(2_000, tookMs, 'old')], costs }),
   });
@@ -227,7 +229,10 @@ test('writes that are no longer kept are a band from their median to their 99th 
   const series = seriesOf({ 'write-p50': [2, 3, 3, 3], 'write-p99': [4, 5, 5, 5] });
   const bandsOf = (keptFrom: number) =>
     layersOf(plotOf({ state: { series, journal: journalWith({ keptFrom }) } }), 'area').map(
-      ({ samples, base }) => [inMs(samples), typeof base === 'number' ? base : inMs(base)],
+      ({ samples, base }) => [
+        formatSamplesInMs(samples),
+        typeof base === 'number' ? base : formatSamplesInMs(base),
+      ],
     );
   expect(bandsOf(1.2 * S)).toEqual([['500:4 1500:5', '500:2 1500:3']]);
   expect(bandsOf(0)).toEqual([]);
@@ -238,13 +243,13 @@ test('RawKV CDC, and no other design, has its baseline’s median in grey on a w
   const plotUnder = (design: 'rawkv-cdc' | 'ticdc') =>
     plotOf({ state: { comparison: { design, own: { frame: { at: 0 } }, baseline } } });
   const [, ...lines] = layersOf(plotUnder('rawkv-cdc'), 'line');
-  expect(lines.map(({ colour, width, samples }) => [colour, width, inMs(samples)])).toEqual([
+  expect(lines.map(({ colour, width, samples }) => [colour, width, formatSamplesInMs(samples)])).toEqual([
     ['panel', 5.5, '0:1 1000:2'],
     ['ink3', 2.5, '0:1 1000:2'],
   ]);
-  expect(placesOf(plotUnder('rawkv-cdc').notes)[say.designs.medianWithoutCdc]).toEqual([108, 238]);
+  expect(textPositionsOf(plotUnder('rawkv-cdc').notes)[say.designs.medianWithoutCdc]).toEqual([108, 238]);
   expect(layersOf(plotUnder('ticdc'), 'line')).toHaveLength(1);
-  expect(placesOf(plotUnder('ticdc').notes)).not.toHaveProperty([say.designs.medianWithoutCdc]);
+  expect(textPositionsOf(plotUnder('ticdc').notes)).not.toHaveProperty([say.designs.medianWithoutCdc]);
 });
 
 test('dots grow with the page, from a radius of 1.5 px', () => {

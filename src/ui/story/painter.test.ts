@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { TS_ZERO } from '../../model/ts.ts';
-import { grown, rect } from '../base/geometry.ts';
+import { inflateRect, rect } from '../base/geometry.ts';
 import {
   AXIS,
   COLOURS,
   contextWith,
   journalWith,
-  LOWER,
+  LOWER_PLOT_BOX,
   pointsOf,
   recordingBrush,
   S,
-  sketch,
-  UPPER,
+  fromPartial,
+  UPPER_PLOT_BOX,
   writeAt,
 } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { Scene } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -24,8 +24,8 @@ const HEADER = rect(0, 10, 80, 20);
 
 /** Paints the chart alone at 4 s. A write of 3 ms is at y = 150, and each millisecond is 33 px higher. */
 function painted(
-  given: Sketch<UiState> = {},
-  parts: Sketch<Scene['layout']> = {},
+  given: DeepPartial<UiState> = {},
+  parts: DeepPartial<Scene['layout']> = {},
   painter = new StagePainter(),
   wallMs = 0,
 ) {
@@ -34,7 +34,7 @@ function painted(
     layout: { hasPresent: false, header: HEADER, bands: [], tide: null, ...parts },
   });
   const { ctx, calls } = recordingBrush();
-  painter.paint(ctx, { ...state, frame }, COLOURS, sketch({ layout, narrative, changefeed }), wallMs);
+  painter.paint(ctx, { ...state, frame }, COLOURS, fromPartial({ layout, narrative, changefeed }), wallMs);
   return { painter, words: calls.flatMap(({ name, args }) => (name === 'fillText' ? [args[0]] : [])) };
 }
 const lagging = (ms: number) => ({
@@ -43,12 +43,14 @@ const lagging = (ms: number) => ({
 
 test('the layout decides which plots are painted', () => {
   const { latency, lag } = say.story.chart;
-  const titlesOf = (layout: Sketch<Scene['layout']>) =>
+  const titlesOf = (layout: DeepPartial<Scene['layout']>) =>
     painted({}, layout).words.filter((words) => words === latency || words === lag);
   expect([titlesOf({}), titlesOf({ lag: null })]).toEqual([[lag], []]);
-  expect(titlesOf({ chart: 'rpo', panels: [LOWER] })).toEqual([latency]);
-  expect(titlesOf({ chart: 'rpo', panels: [LOWER], latency: { ...UPPER, h: 0 } })).toEqual([]);
-  expect(titlesOf({ chart: 'view-age', panels: [UPPER, LOWER] })).toEqual([]);
+  expect(titlesOf({ chart: 'rpo', panels: [LOWER_PLOT_BOX] })).toEqual([latency]);
+  expect(titlesOf({ chart: 'rpo', panels: [LOWER_PLOT_BOX], latency: { ...UPPER_PLOT_BOX, h: 0 } })).toEqual(
+    [],
+  );
+  expect(titlesOf({ chart: 'view-age', panels: [UPPER_PLOT_BOX, LOWER_PLOT_BOX] })).toEqual([]);
   expect(painted({}, { hasChart: false }).words).toEqual([]);
 });
 
@@ -85,7 +87,7 @@ test('the readout is that of a write, or else of a line', () => {
 });
 
 test('the lag’s plot is deep enough for the worst lag, and until the first checkpoint at least 2 s deep', () => {
-  const isAt = (state: Sketch<UiState>, y: number) =>
+  const isAt = (state: DeepPartial<UiState>, y: number) =>
     painted(state).painter.readoutAt({ x: 200, y })?.y === y;
   expect([isAt(lagging(4_000), 460), isAt(lagging(750), 450)]).toEqual([true, true]);
   const checkpoint = { at: 4 * S, ageUs: 0, ts: TS_ZERO };
@@ -94,7 +96,7 @@ test('the lag’s plot is deep enough for the worst lag, and until the first che
 });
 
 test('a scale follows its goal smoothly only during play, and unless motion is reduced', () => {
-  const secondPicture = (state: Sketch<UiState>) => {
+  const secondPicture = (state: DeepPartial<UiState>) => {
     const { painter } = painted({ ...state, ...lagging(750) }, {}, undefined, 1_000);
     painted({ ...state, ...lagging(2_000) }, {}, painter, 1_110);
     return [433, 499].flatMap((y) => painter.readoutAt({ x: 200, y })?.y ?? []).map(Math.round);
@@ -106,18 +108,21 @@ test('a scale follows its goal smoothly only during play, and unless motion is r
 });
 
 test('a lesson can point at each part that has room, with a ring 7 px inside it', () => {
-  const partsOf = (layout: Sketch<Scene['layout']>) => Object.fromEntries(painted({}, layout).painter.parts);
+  const partsOf = (layout: DeepPartial<Scene['layout']>) =>
+    Object.fromEntries(painted({}, layout).painter.parts);
   expect(
     partsOf({
       bands: [{ box: rect(0, 30, 80, 20) }, { box: rect(0, 50, 80, 40) }],
       tide: rect(0, 90, 80, 0),
     }),
   ).toEqual({
-    'stage:regions': grown(HEADER, -7),
-    'stage:zones': grown(rect(0, 30, 80, 60), 4 - 7),
-    'stage:chart': grown(UPPER, -7),
-    'stage:lag': grown(LOWER, -7),
+    'stage:regions': inflateRect(HEADER, -7),
+    'stage:zones': inflateRect(rect(0, 30, 80, 60), 4 - 7),
+    'stage:chart': inflateRect(UPPER_PLOT_BOX, -7),
+    'stage:lag': inflateRect(LOWER_PLOT_BOX, -7),
   });
-  expect(partsOf({ chart: 'rpo', panels: [UPPER] })['stage:lag']).toEqual(grown(UPPER, -7));
+  expect(partsOf({ chart: 'rpo', panels: [UPPER_PLOT_BOX] })['stage:lag']).toEqual(
+    inflateRect(UPPER_PLOT_BOX, -7),
+  );
   expect(Object.keys(partsOf({ hasChart: false }))).toEqual(['stage:regions']);
 });

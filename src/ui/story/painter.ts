@@ -1,6 +1,6 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Brush } from '../base/canvas.ts';
-import { clamp, contains, grown } from '../base/geometry.ts';
+import { clamp, contains, inflateRect } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
 import { rateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -10,23 +10,23 @@ import { Arrows } from '../stage/arrows.ts';
 import { paintBins, paintHighlights } from '../stage/paint-cluster.ts';
 import { paintMessages, type PaintedArrow } from '../stage/paint-messages.ts';
 import { ageOf, paintTide } from '../tide/paint-tide.ts';
-import { paintFollowed, paintTraffic } from '../stage/paint-writes.ts';
+import { paintFollowedWrite, paintTraffic } from '../stage/paint-writes.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { Easing } from '../chart/easing.ts';
 import type { Ease } from '../chart/easing.ts';
 import { shapesOf } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
-import { depthFor, depthScale } from '../chart/scales.ts';
+import { lagAxisDepthFor, depthScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
-import { curveOf } from '../stage/scene.ts';
+import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext, Scene } from '../stage/scene.ts';
-import { surfaceOf } from '../stage/surfaces.ts';
-import { addedLayers, highestOf } from './added-curves.ts';
-import { endOf } from '../chart/latency.ts';
+import { columnResolvedTs } from '../stage/surfaces.ts';
+import { addedLayers, highestValueOf } from './added-curves.ts';
+import { writeEndSample } from '../chart/latency.ts';
 import { costNotes } from './cost-notes.ts';
 import type { LagSpot } from './cost-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, labelBoxes, rangeButtonBoxes, spaceNotes } from './chart-notes.ts';
+import { fitLabels, labelBoxes, rangeButtonBoxes, separateNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
@@ -37,23 +37,23 @@ import type { Point } from '../base/geometry.ts';
 import { yOf } from '../chart/plot.ts';
 import { readoutAt, type Readout } from '../chart/readout.ts';
 import { rangeLayers } from '../chart/stage-notes.ts';
-import { writeWords } from './chart-readout.tsx';
+import { writeTooltipText } from './chart-readout.tsx';
 import { xOf } from '../chart/time-scale.ts';
 
-export type ReadsPart = typeof import('../reads/part.ts');
-export type TxnPart = typeof import('../transactions/part.ts');
+export type ReadsModule = typeof import('../reads/part.ts');
+export type TxnModule = typeof import('../transactions/part.ts');
 
 /** The lazily loaded drawing modules that only some runs need. */
-export interface Fetched {
-  readonly reads: ReadsPart | null;
-  readonly txns: TxnPart | null;
+export interface LazyPaintModules {
+  readonly reads: ReadsModule | null;
+  readonly txns: TxnModule | null;
 }
 
 const USUAL_LAG_US = 1_200_000;
 const LINE_REACH_PX = 12;
 
 /** Returns how near, in pixels, a pointer must be to hit a dot or a line of the chart. */
-export function reachOf({ isStacked }: Scene['layout']): number {
+export function hitRadiusOf({ isStacked }: Scene['layout']): number {
   return isStacked ? 12 : 6;
 }
 
@@ -85,7 +85,7 @@ export class StagePainter {
     colours: Palette,
     scene: Scene,
     wallMs: number,
-    { reads, txns }: Fetched = { reads: null, txns: null },
+    { reads, txns }: LazyPaintModules = { reads: null, txns: null },
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
@@ -114,7 +114,7 @@ export class StagePainter {
     this.window = window;
     const { layout } = scene;
     const shown = layout.showsReads ? reads : null;
-    const goalUs = (shown?.depthOfReads ?? depthOfLag)(context, window);
+    const goalUs = (shown?.readAgeAxisDepth ?? depthOfLag)(context, window);
     const depthUs = ease('depth', goalUs);
 
     this.messages = [];
@@ -127,16 +127,16 @@ export class StagePainter {
         paintHighlights(context);
       }
       this.messages = paintMessages(context, this.arrows.update(context));
-      reads?.paintWays(context);
+      reads?.paintReadPaths(context);
       // The engine follows a write through the first changefeed.
       const isOfFirst = frame.changefeeds.findIndex(({ id }) => id === scene.changefeed) <= 0;
-      if (layout.bands.length > 0 && isOfFirst) paintFollowed(context, followedY);
+      if (layout.bands.length > 0 && isOfFirst) paintFollowedWrite(context, followedY);
     }
     if (layout.hasChart)
       this.lagSpots = paintChart(context, window, (axis) => {
         const plots = (shown?.readPlots ?? writePlots)(context, axis, depthScale(depthUs, goalUs), ease);
         const plot = shown === null ? plots.find(({ box }) => box === layout.latency) : undefined;
-        const reachPx = reachOf(layout);
+        const reachPx = hitRadiusOf(layout);
         this.dots =
           plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
         this.chart = { plots, axis };
@@ -150,7 +150,7 @@ export class StagePainter {
     const { writes, now, reachPx, plot, axis } = this.dots;
     if (y < plot.box.y || y > plot.box.y + plot.box.h) return undefined;
     const distanceOf = (write: WriteRow) => {
-      const { at, value } = endOf(write, now);
+      const { at, value } = writeEndSample(write, now);
       return Math.hypot(xOf(axis, at) - x, yOf(plot, value) - y);
     };
     return writes
@@ -163,8 +163,8 @@ export class StagePainter {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
       return chart && readoutAt(chart.plots, chart.axis, point, LINE_REACH_PX);
-    const { at, value } = endOf(write, dots.now);
-    return { x: xOf(dots.axis, at), y: yOf(dots.plot, value), words: writeWords(write, dots.now) };
+    const { at, value } = writeEndSample(write, dots.now);
+    return { x: xOf(dots.axis, at), y: yOf(dots.plot, value), words: writeTooltipText(write, dots.now) };
   }
 
   /** The spike of lag whose peak or label is at a point of the stage. */
@@ -173,17 +173,22 @@ export class StagePainter {
   }
 
   /** Paints the resolved-ts view (tide), and returns the y of the followed write in it, or null. */
-  private paintTide(context: PaintContext, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
+  private paintTide(
+    context: PaintContext,
+    depthUs: number,
+    ease: Ease,
+    txns: TxnModule | null,
+  ): number | null {
     const { layout, axis, frame, narrative } = context;
     const { tide } = layout;
     if (tide === null) return null;
     const waters = axis.columns.map((column) => {
-      const ts = surfaceOf(frame, column.regions);
+      const ts = columnResolvedTs(frame, column.regions);
       const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, ageOf(ts, context), 70);
       return { column, ts, ageUs };
     });
     const checkpointY = paintTide(context, tide, waters, depthUs);
-    txns?.paintHeld(context, tide, waters, depthUs, checkpointY);
+    txns?.paintLocksOnTide(context, tide, waters, depthUs, checkpointY);
     return narrative.followed === null
       ? null
       : tide.y + clamp(ageOf(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
@@ -198,26 +203,27 @@ function partsOf({
   layout: { header, bands, tide, hasChart, isStacked, panels, latency, lag: lagPlotBox, chart: kind },
 }: Scene): PaintContext['parts'] {
   const [top, last] = [header.y + header.h, bands.at(-1)?.box];
-  const zones = last === undefined ? null : grown({ ...header, y: top, h: last.y + last.h - top }, 4);
+  const zones = last === undefined ? null : inflateRect({ ...header, y: top, h: last.y + last.h - top }, 4);
   // Below the stage, the chart has its title and labels inside its edges.
-  const chart = hasChart ? grown(panels[0] ?? latency, isStacked ? 4 : 0) : null;
-  const lag = kind === 'latency' && hasChart ? lagPlotBox && grown(lagPlotBox, isStacked ? 8 : 0) : chart;
+  const chart = hasChart ? inflateRect(panels[0] ?? latency, isStacked ? 4 : 0) : null;
+  const lag =
+    kind === 'latency' && hasChart ? lagPlotBox && inflateRect(lagPlotBox, isStacked ? 8 : 0) : chart;
   const boxes = { regions: header, zones, tide, chart, lag };
   return Object.entries(boxes).flatMap(([name, box]) =>
-    box === null || box.h === 0 ? [] : [[`stage:${name}`, grown(box, -7)]],
+    box === null || box.h === 0 ? [] : [[`stage:${name}`, inflateRect(box, -7)]],
   );
 }
 
 /** Returns the range of the lag axis that fits the worst visible lag. */
 function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
-  const curve = curveOf(curvesOf(context), context.changefeed);
+  const curve = lagCurveOf(curvesOf(context), context.changefeed);
   const worstUs = Math.max(
     worstLagIn(curve, from, context.now),
-    highestOf(addedLayers(context, 'lag', from)),
+    highestValueOf(addedLayers(context, 'lag', from)),
   );
   // Until the first checkpoint, the lag axis has at least its default range.
   const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
-  return depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
+  return lagAxisDepthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
 }
 
 function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: Ease): Plot[] {
@@ -242,7 +248,7 @@ function paintChart(
     filledTo: state.newest,
     coveredPx: hasSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
   };
-  const { plots, boxes } = spaceNotes(context, layout, plotsOn(axis));
+  const { plots, boxes } = separateNotes(context, layout, plotsOn(axis));
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
   const costs = costNotes(context, axis, placed, [
     ...boxes,

@@ -2,27 +2,27 @@ import { expect, test } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { testFrame } from '../base/testing.ts';
-import { sketch } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import { fromPartial } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { Composition } from '../state/composition.ts';
-import { INITIAL } from '../state/store.ts';
+import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
 import { stagePartsOf, visibleRun } from './parts.ts';
 
-const SCENARIO = sketch<ScenarioDoc>({ cluster: { captures: [{}, {}] }, workload: [] });
+const SCENARIO = fromPartial<ScenarioDoc>({ cluster: { captures: [{}, {}] }, workload: [] });
 const FRAME = testFrame();
 
 function partsOf(
-  composed: Sketch<Composition> = {},
-  state: Sketch<UiState> = {},
+  composed: DeepPartial<Composition> = {},
+  state: DeepPartial<UiState> = {},
   frame: Frame | null = FRAME,
 ) {
   const plain = { shown: 'plain', hidden: new Set([]), design: null, txnStrip: null, own: null } as const;
   return stagePartsOf(
     SCENARIO,
     frame,
-    sketch<UiState>({ ...(INITIAL as object), ...state }),
-    sketch({ ...plain, staging: {}, hasChangefeed: false, hasSwitch: true, ...composed }),
+    fromPartial<UiState>({ ...(INITIAL_UI_STATE as object), ...state }),
+    fromPartial({ ...plain, staging: {}, hasChangefeed: false, hasSwitch: true, ...composed }),
   );
 }
 
@@ -49,7 +49,7 @@ test('a design has its own chart, and a table unless the chart is hidden', () =>
 
 test('a range has a table wherever the chart of latency over time is shown', () => {
   const range = { from: 0, to: 1 };
-  const states: Sketch<UiState>[] = [{}, { embed: 'latency' }, { embed: 'tide' }, { tradeOff: {} }];
+  const states: DeepPartial<UiState>[] = [{}, { embed: 'latency' }, { embed: 'tide' }, { tradeOff: {} }];
   expect(states.map((state) => partsOf({}, { range, ...state }).hasRange)).toEqual([
     true,
     true,
@@ -66,7 +66,11 @@ test('an embed shrinks, and has PD only if the story is about it or an upstream 
   });
   expect(partsOf({}, embed)).toMatchObject({ hasPd: false, shrinks: true });
   expect(partsOf({ staging: { showsPd: true } }, embed)).toMatchObject({ hasPd: true, isPdOptional: false });
-  const frames = [stopped('pd-1'), stopped('store-1'), sketch<Frame>({ ...stopped('pd-1'), recovery: {} })];
+  const frames = [
+    stopped('pd-1'),
+    stopped('store-1'),
+    fromPartial<Frame>({ ...stopped('pd-1'), recovery: {} }),
+  ];
   expect(frames.map((frame) => partsOf({}, embed, frame).hasPd)).toEqual([true, false, false]);
 });
 
@@ -77,9 +81,9 @@ test('each capture has a lane, unless the sorter stands for the only one or the 
 });
 
 test('a run that is being opened shows its document, and not the former run’s frame', () => {
-  const state = { ...INITIAL, frame: FRAME };
+  const state = { ...INITIAL_UI_STATE, frame: FRAME };
   expect(visibleRun(state).frame).toBe(FRAME);
-  expect(visibleRun({ ...state, opening: sketch<UiState['opening']>({ scenario: SCENARIO }) })).toEqual({
+  expect(visibleRun({ ...state, opening: fromPartial<UiState['opening']>({ scenario: SCENARIO }) })).toEqual({
     scenario: SCENARIO,
     frame: null,
   });

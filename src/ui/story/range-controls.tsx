@@ -4,8 +4,8 @@ import { samePlain } from '../../base/same.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rangeName } from '../narration/range-table.ts';
-import type { RangeTopic } from '../narration/range-table.ts';
-import { place } from '../stage/spot.tsx';
+import type { RangeTableOptions } from '../narration/range-table.ts';
+import { rectStyle } from '../stage/spot.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import { selectRange, zoomTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';
@@ -18,7 +18,7 @@ export function RangeButtons({ box }: { box: Rect }) {
   const words = say.range;
   const zoomed = range === null || samePlain(range, zoom) ? null : range;
   return (
-    <div className="range-buttons" style={place(box)}>
+    <div className="range-buttons" style={rectStyle(box)}>
       {zoom !== null && zoomed !== null && (
         <button type="button" className="btn" onClick={() => void zoomTo(controller, null)}>
           {words.zoomOut}
@@ -44,7 +44,7 @@ export function RangeButtons({ box }: { box: Rect }) {
 }
 
 /** A table of the selected time range's metrics, beside those of the range before it. */
-export function SelectedFigures({ range, ...topic }: RangeTopic & { range: TimeRange }) {
+export function SelectedRangeTable({ range, ...topic }: RangeTableOptions & { range: TimeRange }) {
   const { controller } = usePage();
   const table = useUi((state) => state.rangeTable);
   const box = useRef<HTMLDivElement>(null);

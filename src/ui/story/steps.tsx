@@ -1,11 +1,11 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, useRef } from 'react';
 import { firstTrue } from '../base/first-true.ts';
-import { timeOf } from '../narration/step-time.ts';
+import { formatStepTime } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Step } from '../narration/evidence.ts';
-import { plainOf } from '../narration/markup.ts';
+import { stripMarkup } from '../narration/markup.ts';
 import { writtenCaptions } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
@@ -34,7 +34,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
             key={`${at} ${words}`}
             type="button"
             data-state={index === shown.length - 1 ? 'current' : 'done'}
-            aria-label={say.story.caption(index + 1, plainOf(words))}
+            aria-label={say.story.caption(index + 1, stripMarkup(words))}
             onClick={() => void controller.seek(at)}
           >
             <i />
@@ -49,7 +49,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
   const current = steps[Math.max(0, newest)];
   const labelOf = (step: Step) => (
     <span>
-      {step.words} {isDone(step) && <b>{timeOf(step, steps, stepsFrom)}</b>}
+      {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
     </span>
   );
   return (

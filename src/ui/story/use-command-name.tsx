@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
-import { shareOf, xOf } from '../chart/time-scale.ts';
+import { fractionOfWindow, xOf } from '../chart/time-scale.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import type { UiState } from '../state/store.ts';
 import { useFlags } from '../transport/use-flags.ts';
@@ -17,7 +17,7 @@ export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, 
   );
   const at = pointed === 'newest' ? shown.at(-1)?.at : pointed;
   const words = shown.flatMap((flag) => (flag.at === at ? flag.words : [])).join('\n');
-  const share = shareOf(window, at ?? 0);
+  const share = fractionOfWindow(window, at ?? 0);
   const style = {
     left: box.x + share * box.w,
     top: box.y + 2,

@@ -3,18 +3,18 @@ import type { StreamRow } from '../../model/streaming/rows.ts';
 import {
   AXIS,
   contextWith,
-  inMs,
+  formatSamplesInMs,
   layersOf,
-  LOWER,
+  LOWER_PLOT_BOX,
   NO_EASING,
-  placesOf,
+  textPositionsOf,
   S,
   seriesOf,
-  sketch,
+  fromPartial,
   textsOf,
-  UPPER,
+  UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
-import type { Sketch } from '../chart/testing.ts';
+import type { DeepPartial } from '../chart/testing.ts';
 import type { UiState } from '../state/store.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
@@ -25,18 +25,18 @@ const words = say.designs.charts['view-age'];
 /** Returns a test streaming cluster whose materialized views are named a, b, c and so on. */
 function cluster(id: string, scope: 'global' | 'view', ...agesS: (number | null)[]) {
   const views = agesS.map((age, i) => ({ name: 'abcd'.charAt(i), ageUs: age === null ? null : age * S }));
-  return sketch<StreamRow>({ id, params: { scope }, views });
+  return fromPartial<StreamRow>({ id, params: { scope }, views });
 }
 const slowed = (...views: string[]) => ({
   commands: views.map((view) => ({ at: 0, do: 'slowView' as const, view })),
 });
 
-function plotsOf(streams: StreamRow[], state: Sketch<UiState> = {}, isStacked = false) {
-  const layout = { panels: [UPPER, LOWER], isStacked };
+function plotsOf(streams: StreamRow[], state: DeepPartial<UiState> = {}, isStacked = false) {
+  const layout = { panels: [UPPER_PLOT_BOX, LOWER_PLOT_BOX], isStacked };
   return viewAgePlots(contextWith({ frame: { streams }, state, layout }), AXIS, NO_EASING);
 }
 /** Returns the texts of the first plot's notes, after the title and the legend. */
-const figuresOf = (stream: StreamRow, state?: Sketch<UiState>) =>
+const figuresOf = (stream: StreamRow, state?: DeepPartial<UiState>) =>
   textsOf(plotsOf([stream], state)[0]?.notes)
     .slice(2)
     .map((note) => note.words);
@@ -65,7 +65,7 @@ test('a panel is named after its cluster’s scope, or by its id where scopes re
 
 test('only the first panel has the key, and on a phone leaves a line for the chart’s title', () => {
   const two = [cluster('x', 'view', 1), cluster('y', 'view', 1)];
-  expect(plotsOf(two).map(({ notes }) => words.key in placesOf(notes))).toEqual([true, false]);
+  expect(plotsOf(two).map(({ notes }) => words.key in textPositionsOf(notes))).toEqual([true, false]);
   expect(plotsOf(two, {}, true).map(({ notes }) => textsOf(notes)[0]?.y)).toEqual([78, 312]);
 });
 
@@ -77,14 +77,18 @@ test('a single cluster has its baseline in grey below it, and until then an empt
   };
   const [, below] = plotsOf(own, { comparison: { own: { frame: { at: 0 } }, baseline } });
   const curves = layersOf({ layers: below?.layers ?? [] }, 'curve');
-  expect(curves.map(({ colour, samples }) => [colour, inMs(samples)])).toEqual([['ink3', '0:700 4000:2000']]);
+  expect(curves.map(({ colour, samples }) => [colour, formatSamplesInMs(samples)])).toEqual([
+    ['ink3', '0:700 4000:2000'],
+  ]);
   expect(plotsOf(own)[1]?.layers).toEqual([]);
 });
 
 test('a curve is the age of the oldest view at each moment', () => {
   const series = seriesOf({ 'age:x/a': [NaN, 300, 900], 'age:x/b': [100, 500, 200] });
   const layers = plotsOf([cluster('x', 'view', 1, 2)], { series }).flatMap((plot) => plot.layers);
-  expect(inMs(layersOf({ layers }, 'curve')[0]?.samples)).toBe('0:100 1000:500 2000:900 4000:2000');
+  expect(formatSamplesInMs(layersOf({ layers }, 'curve')[0]?.samples)).toBe(
+    '0:100 1000:500 2000:900 4000:2000',
+  );
 });
 
 test('a figure speaks for all views only if they commit together', () => {

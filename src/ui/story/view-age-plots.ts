@@ -4,16 +4,16 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
-import { describeAs } from '../chart/readout.ts';
+import { tooltipFormatter } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { comparedNow } from '../state/baseline.ts';
-import { seconds, sentenceCase, tenths } from '../strings/format.ts';
+import { currentComparison } from '../state/baseline.ts';
+import { seconds, sentenceCase, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
+import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
-import { troubledViews } from '../../model/streaming/troubled.ts';
+import { viewsHitByCommands } from '../../model/streaming/troubled.ts';
 
 const AGES = { least: 2.5 * US_PER_S, label: seconds };
 const GAP_PX = 4;
@@ -27,7 +27,7 @@ interface Cluster {
 /** Returns a plot of view ages for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
 export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease): Plot[] {
   const { frame, state, layout, colours } = context;
-  const baseline = comparedNow(state)?.baseline;
+  const baseline = currentComparison(state)?.baseline;
   const clusters: Cluster[] = [
     ...frame.streams.map((stream) => ({ stream, series: state.series, isBaseline: false })),
     ...(baseline?.frame.streams ?? []).map((stream) => ({
@@ -41,7 +41,9 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
   const differInScope = new Set(clusters.map(({ stream }) => stream.params.scope)).size === clusters.length;
   return boxes.map((box, i) => {
     const [cluster, own = []] = [clusters[i], curves[i]];
-    const values = valuesOf(context, box, curves.flat(), AGES, (name, goal) => ease(`${name} ${i}`, goal));
+    const values = valueAxisFor(context, box, curves.flat(), AGES, (name, goal) =>
+      ease(`${name} ${i}`, goal),
+    );
     const plot = { ...values, hasPanel: true, layers: [...markLayers(context, axis), ...curveLayers(own)] };
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
@@ -53,8 +55,8 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
       weight: 600,
       halo: colours.panel,
     });
-    const key = i === 0 ? keyNote(context, box, say.designs.charts['view-age'].key) : [];
-    return { ...plot, notes: [title, ...key, ...curveFigures(context, axis, values, own)] };
+    const key = i === 0 ? legendNote(context, box, say.designs.charts['view-age'].key) : [];
+    return { ...plot, notes: [title, ...key, ...curveEndLabels(context, axis, values, own)] };
   });
 }
 
@@ -88,7 +90,13 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
   ): DesignCurve[] => {
     const oldest = new Map<number, number>();
     for (const { name } of views)
-      for (const { at, value } of columnOf(series, `age:${stream.id}/${name}`, window.from, now, US_PER_MS))
+      for (const { at, value } of seriesSamples(
+        series,
+        `age:${stream.id}/${name}`,
+        window.from,
+        now,
+        US_PER_MS,
+      ))
         oldest.set(at, Math.max(value, oldest.get(at) ?? 0));
     const ages = views.flatMap(({ ageUs }) => ageUs ?? []);
     if (ages.length === 0) return [];
@@ -98,13 +106,14 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
       {
         samples: [...past, { at: now, value }],
         colour,
-        figure: { words: tenths(value), meaning },
+        figure: { words: secondsWithTenths(value), meaning },
         isFilled,
-        describe: describeAs(meaning),
+        describe: tooltipFormatter(meaning),
       },
     ];
   };
-  const troubled = stream.params.scope === 'global' ? [] : troubledViews(stream.views, state.commands, now);
+  const troubled =
+    stream.params.scope === 'global' ? [] : viewsHitByCommands(stream.views, state.commands, now);
   const others = stream.views.filter((view) => !troubled.includes(view));
   const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
   const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
 import { formatMoment } from '../../model/time.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { tenths } from '../strings/format.ts';
-import { say, tellStory } from '../strings/index.ts';
+import { secondsWithTenths } from '../strings/format.ts';
+import { say, translateStory } from '../strings/index.ts';
 
 /** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
 const NOTICED_MS = 300;
@@ -28,14 +28,14 @@ export function useWait(): Wait | null {
   if (opening !== null) {
     const { scenario, to } = opening;
     // A title is user text, so its `]` must not close the markup that the title is put into.
-    const title = tellStory(scenario.id, scenario.title).replaceAll(']', '］');
+    const title = translateStory(scenario.id, scenario.title).replaceAll(']', '］');
     return to === 0
       ? { kind: 'opening', words: say.waiting.starting(title), to: null }
-      : { kind: 'opening', words: say.waiting.opening(title, tenths(to)), to };
+      : { kind: 'opening', words: say.waiting.opening(title, secondsWithTenths(to)), to };
   }
   if (isStarting) return { kind: 'opening', words: say.app.loading, to: null };
   if (isLong && seekTo !== null)
-    return { kind: 'seeking', words: say.waiting.seeking(tenths(seekTo)), to: seekTo };
+    return { kind: 'seeking', words: say.waiting.seeking(secondsWithTenths(seekTo)), to: seekTo };
   return working ? { kind: 'seeking', words: say.app.working, to: null } : null;
 }
 
@@ -63,7 +63,7 @@ export function Progress({ wait: { kind, to } }: { wait: Wait }) {
     <div className="story-progress">
       <progress value={at / Math.max(1, to)} aria-label={words.progress(formatMoment(to))} />
       <span>
-        <b>{tenths(at)}</b> {words.of(tenths(to))}
+        <b>{secondsWithTenths(at)}</b> {words.of(secondsWithTenths(to))}
       </span>
       <button
         type="button"

@@ -4,7 +4,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
-import { questionOf, receiptKindsFor, receiptOf, topicOf } from '../causes/receipt.ts';
+import { receiptQueryOf, receiptKindsFor, receiptOf, receiptTopicOf } from '../causes/receipt.ts';
 import { usePage, useUi } from '../state/context.ts';
 
 const RECORDS = 8_000;
@@ -15,7 +15,7 @@ const RECORDS = 8_000;
 const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
 
 /** Shows the receipt of a wrong answer in the open run. It is looked up again when the run changes, or another check fails. */
-export function WrongReceipt({ failed }: { failed: string }) {
+export function ViolationReceipt({ failed }: { failed: string }) {
   const page = usePage();
   const scenario = useUi((state) => state.scenario);
   const commands = useUi((state) => state.commands);
@@ -42,9 +42,9 @@ async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): 
   const recordsOf = async (before: number, kinds: readonly TraceKind[]) =>
     (await engine.trace({ before, limit: RECORDS, kinds, region: null, process: null, text: '' })).records;
   for (const { at, event } of (await recordsOf(frame.at, ['check.violated'])).toReversed()) {
-    if (event.kind !== 'check.violated' || !TOPICS.has(topicOf(event.says))) continue;
+    if (event.kind !== 'check.violated' || !TOPICS.has(receiptTopicOf(event.says))) continue;
     const records = await recordsOf(at, receiptKindsFor(event.says));
-    const receipt = receiptOf(questionOf(event.says, at, records), frame, records);
+    const receipt = receiptOf(receiptQueryOf(event.says, at, records), frame, records);
     // The trace may have dropped the write by now.
     return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
       ? receipt

@@ -1,22 +1,22 @@
 import type { StreamRow } from '../../model/streaming/rows.ts';
-import { POLICIES, SCOPES } from '../../model/streaming/spec.ts';
+import { QUERY_POLICIES, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { statementOf } from '../../model/actions/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import { say, tell } from '../strings/index.ts';
-import { useAct } from './use-act.ts';
+import { usePerformAction } from './use-act.ts';
 
-export const SIGNAL = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+export const ACTION_FOR_HEALTH = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
 /**
  * The header of a streaming cluster, with its settings and processes. Changing a setting sends the SQL statement that an operator would
  * type.
  */
-export function ClusterHead({
+export function StreamClusterHeader({
   stream: { id, params, barrierRpc, policy, processes },
 }: {
   stream: StreamRow;
 }) {
-  const act = useAct();
+  const act = usePerformAction();
   const choice = <T extends string | number>(
     label: string,
     value: T,
@@ -44,7 +44,7 @@ export function ClusterHead({
         <span className="streams-commits">{say.streams.commits[params.scope]}</span>{' '}
         <span className="num">{id}</span>
       </h2>
-      {choice(say.streams.scope, params.scope, SCOPES, alter('scope'))}
+      {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'))}
       <span className="streams-more">
         {choice(
           say.streams.interval,
@@ -59,11 +59,11 @@ export function ClusterHead({
           alter('checkpoint_frequency'),
         )}
         {choice(say.streams.isolation, params.isolation ? 'on' : 'off', ['on', 'off'], alter('isolation'))}
-        {choice(say.streams.policy, policy, POLICIES, (value) => `SET query_policy = '${value}'`)}
+        {choice(say.streams.policy, policy, QUERY_POLICIES, (value) => `SET query_policy = '${value}'`)}
       </span>
       {processes.map(({ id: process, health }) => {
-        const action = { do: SIGNAL[health], process };
-        const words = tell(statementOf(action));
+        const action = { do: ACTION_FOR_HEALTH[health], process };
+        const words = tell(actionStatement(action));
         return (
           <button
             key={process}
@@ -75,7 +75,7 @@ export function ClusterHead({
             onClick={() => act(action)}
           >
             {health === 'up'
-              ? tell(statementOf({ ...action, process: process.slice(id.length + 1) }))
+              ? tell(actionStatement({ ...action, process: process.slice(id.length + 1) }))
               : words}
           </button>
         );

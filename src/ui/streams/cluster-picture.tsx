@@ -1,10 +1,10 @@
 import { useRef } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import type { PipeRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
+import type { InputQueueRow, StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { refTo } from '../base/refs.ts';
 import { QueryLine } from './epoch-cells.tsx';
 import { layoutStreams } from './layout-streams.ts';
-import type { Place } from './layout-streams.ts';
+import type { ViewGridCell } from './layout-streams.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
@@ -118,7 +118,7 @@ export function ClusterPicture({
  * Returns the row from which a pipe reaches its view, for sorting a join's two pipes so that they do not cross. A pipe that skips a column
  * runs between two rows.
  */
-function arrivesIn(from: Place | undefined, to: Place): number {
+function arrivesIn(from: ViewGridCell | undefined, to: ViewGridCell): number {
   return from?.column === to.column - 1 ? from.row : Math.max(1, to.row) - 0.5;
 }
 
@@ -131,9 +131,9 @@ function Pipe({
   step,
   gap,
 }: {
-  pipe: PipeRow;
-  from: Place | undefined;
-  to: Place;
+  pipe: InputQueueRow;
+  from: ViewGridCell | undefined;
+  to: ViewGridCell;
   share: number;
   step: { x: number; y: number };
   gap: number;

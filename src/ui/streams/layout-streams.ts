@@ -1,6 +1,6 @@
 import type { ViewRow } from '../../model/streaming/rows.ts';
 
-export interface Place {
+export interface ViewGridCell {
   readonly view: ViewRow;
   readonly column: number;
   readonly row: number;
@@ -9,7 +9,7 @@ export interface Place {
 /** A graph of views that are published together, with the grid cells that its outline covers. */
 export interface GraphBox {
   readonly id: string;
-  readonly places: readonly Place[];
+  readonly places: readonly ViewGridCell[];
   readonly column: number;
   readonly row: number;
   readonly columns: number;

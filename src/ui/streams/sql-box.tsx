@@ -5,11 +5,11 @@ import { formatMoment } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { say, tell } from '../strings/index.ts';
-import { useAct } from './use-act.ts';
+import { usePerformAction } from './use-act.ts';
 
 /** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
 export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
-  const act = useAct();
+  const act = usePerformAction();
   const [line, setLine] = useState('');
   const [error, setError] = useState<SqlError | null>(null);
   const example = `SELECT * FROM ${streams[0]?.views.at(-1)?.name ?? 'accounts'}`;

@@ -3,12 +3,12 @@ import { viewOf } from '../base/refs.ts';
 import { shownDesign } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { ClusterHead } from './cluster-head.tsx';
+import { StreamClusterHeader } from './cluster-head.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { SqlBox } from './sql-box.tsx';
 import { ViewDetails } from './view-details.tsx';
 import './streams.css';
-import { WayStrip } from './way-strip.tsx';
+import { BalanceByStageStrip } from './way-strip.tsx';
 
 /**
  * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered verb button
@@ -33,8 +33,8 @@ export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefi
       <div className="streams-clusters">
         {streams.map((row) => (
           <section key={row.id} aria-label={say.streams.cluster(row.id)}>
-            {row.way !== null && <WayStrip way={row.way} />}
-            <ClusterHead stream={row} />
+            {row.way !== null && <BalanceByStageStrip way={row.way} />}
+            <StreamClusterHeader stream={row} />
             <ClusterPicture
               stream={row}
               selected={row === chosen?.stream ? chosen.view : undefined}

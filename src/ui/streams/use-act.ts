@@ -1,12 +1,12 @@
 import type { Action } from '../../model/command.ts';
-import { actAlone, actInScript } from '../state/act-alone.ts';
+import { applyClick, actInScript } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 
 /** Returns a function that performs an action. An SQL statement also resumes a paused run, since its answer takes simulated time. */
-export function useAct(): (action: Action) => void {
+export function usePerformAction(): (action: Action) => void {
   const { controller } = usePage();
   return (action) => {
     if (action.do === 'sql') void controller.playAfter(actInScript(controller, action));
-    else void actAlone(controller, action);
+    else void applyClick(controller, action);
   };
 }

@@ -1,13 +1,13 @@
-import { statementOf } from '../../model/actions/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
 import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration } from '../../model/time.ts';
-import { viewChain } from '../base/cause-words.ts';
-import { isSlow, SLOW_US } from '../narration/design-verbs/views.ts';
+import { viewDelayChain } from '../base/cause-words.ts';
+import { isSlow, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
-import { SIGNAL } from './cluster-head.tsx';
-import { useAct } from './use-act.ts';
+import { ACTION_FOR_HEALTH } from './cluster-head.tsx';
+import { usePerformAction } from './use-act.ts';
 
 /** Shows a materialized view's definition, the whole chain of causes that delays the view, and buttons for its actions. */
 export function ViewDetails({
@@ -22,7 +22,7 @@ export function ViewDetails({
   /** True if the four verb buttons are shown. They already offer the most common actions, so those are left out here. */
   hasVerbs: boolean;
 }) {
-  const act = useAct();
+  const act = usePerformAction();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
   // Several clusters are shown in order to be compared, so an action applies to all of them if all have this view.
@@ -30,7 +30,7 @@ export function ViewDetails({
     views.some((other) => other.name === name && other.state !== 'restarting'),
   );
   const where = everywhere ? {} : { stream: stream.id };
-  const signal = { do: SIGNAL[health], process };
+  const signal = { do: ACTION_FOR_HEALTH[health], process };
   const offer = (words: string, action: Action, possible = health === 'up') => (
     <button type="button" className="btn" disabled={!possible} onClick={() => act(action)}>
       {words}
@@ -47,7 +47,7 @@ export function ViewDetails({
       {cause !== undefined && (
         <p className="text-accent">
           {view.ready > 0 && say.streams.ready(view.ready)}
-          {tell(viewChain(cause))}
+          {tell(viewDelayChain(cause))}
         </p>
       )}
       <div>
@@ -57,7 +57,7 @@ export function ViewDetails({
             {offer(isSlow(view) ? say.streams.quick : say.streams.slow, {
               do: 'slowView',
               view: name,
-              rowUs: isSlow(view) ? DEFAULT_VIEW.rowUs : SLOW_US,
+              rowUs: isSlow(view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US,
               ...where,
             })}
             {offer(
@@ -68,7 +68,7 @@ export function ViewDetails({
           </>
         )}
         {offer(say.streams.failUpload, { do: 'failUpload', process })}
-        {offer(tell(statementOf(signal)), signal, true)}
+        {offer(tell(actionStatement(signal)), signal, true)}
       </div>
     </section>
   );

@@ -4,10 +4,10 @@ import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
 
-export type Arrival = EventOf<'sql.committed' | 'queue.appended' | 'storage.put'>;
+export type TargetWriteEvent = EventOf<'sql.committed' | 'queue.appended' | 'storage.put'>;
 
 /** Formatters that all cards of one "Why it broke" explanation share, so that they name keys, values and transactions consistently. */
-export interface Names {
+export interface ForkFormatters {
   /** The name of the process that the card is about. */
   readonly who: string;
   /** The index of the Raft log entry that the violation concerns; 0 if there is none. */
@@ -25,24 +25,28 @@ export interface Names {
   /** Formats the row whose key the violation names, or else the first two rows. */
   rows(keys: readonly string[], values: readonly (string | null)[]): string;
   /** Returns the key and timestamp of the delivered change that the violation names, or else of the first change. */
-  change(arrival: Arrival): readonly [key: string, ts: string];
+  change(arrival: TargetWriteEvent): readonly [key: string, ts: string];
   tell(statement: Statement): string;
 }
 
 /** For each kind of event card in "Why it broke", a function that returns its sentence without the full stop. */
-export type EventWords = { readonly [Kind in CardKind]: (event: EventOf<Kind>, names: Names) => string };
+export type EventCardStrings = {
+  readonly [Kind in CardKind]: (event: EventOf<Kind>, names: ForkFormatters) => string;
+};
 
 /** Formatters for the label of a bar in the history diagram. Here `who` is the process of the bar's lane. */
-export interface BarNames extends Names {
+export interface BarFormatters extends ForkFormatters {
   readonly harmedKey: string;
   readonly subscriber: string;
   otherEnd(link: readonly [string, string, string, ...unknown[]]): string;
 }
 
-export interface HistoryWords {
-  readonly bars: { readonly [State in StateId]: (event: StateEvents[State], names: BarNames) => string };
+export interface HistoryStrings {
+  readonly bars: { readonly [State in StateId]: (event: StateEvents[State], names: BarFormatters) => string };
   /** Labels for the marks in the history diagram, by kind of event. An event without a label is drawn as a dot. */
-  readonly marks: { readonly [Kind in MarkEvent['kind']]?: (event: EventOf<Kind>, names: Names) => string };
+  readonly marks: {
+    readonly [Kind in MarkEvent['kind']]?: (event: EventOf<Kind>, names: ForkFormatters) => string;
+  };
   /** Labels for the arrows in the history diagram, by the kind of a message or the type of a Raft message. */
   readonly messages: Readonly<Record<string, string>>;
   onItsWay(message: string, duration: string): string;

@@ -1,18 +1,18 @@
 import type { ActionKind } from '../../model/command.ts';
 
 /** A form field's label. An optional parameter also has a text that says what applies while the field is empty. */
-export type FieldWords = string | readonly [label: string, ifEmpty: string];
+export type FieldStrings = string | readonly [label: string, ifEmpty: string];
 
-export type KindWords = readonly [
+export type ActionFormStrings = readonly [
   title: string,
-  fields: Readonly<Record<string, FieldWords>>,
+  fields: Readonly<Record<string, FieldStrings>>,
   searchWords?: string,
 ];
 
 /** The strings of the form that edits actions and faults. */
-export interface FormWords {
+export interface FormStrings {
   /** The title, field labels and search terms of each form, by the id of its action or fault. */
-  readonly kinds: Readonly<Record<ActionKind, KindWords> & Record<string, KindWords>>;
+  readonly kinds: Readonly<Record<ActionKind, ActionFormStrings> & Record<string, ActionFormStrings>>;
   readonly notes: Readonly<Record<string, string>>;
   /** Labels for a field's choices. A choice without a label is a name in the real system, such as `balance-leader`, and is shown unchanged. */
   readonly choices: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import { differ } from '../../model/excerpt.ts';
+import { textsDiffer } from '../../model/excerpt.ts';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { formatTs, TS_ZERO, withShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -29,9 +29,9 @@ export function age(valueMs: number): string {
 }
 
 /** Formats a duration briefly, for use in a sentence: `7.8 ms`, `110 ms`, `2.4 s`. */
-export function brief(us: number): string {
+export function briefDuration(us: number): string {
   if (us < 9_950) return `${(us / 1_000).toFixed(1)} ms`;
-  return us < 999_500 ? `${Math.round(us / 1_000)} ms` : tenths(us);
+  return us < 999_500 ? `${Math.round(us / 1_000)} ms` : secondsWithTenths(us);
 }
 
 const UNIT_PAIRS = [
@@ -42,7 +42,7 @@ const UNIT_PAIRS = [
 const DAYS = { large: 'd', small: 'h', smallS: 3_600, per: 24 };
 
 /** Formats a duration of up to days, in at most two units: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
-export function longSpan(us: number): string {
+export function formatLongDuration(us: number): string {
   const whole = Math.round(us / US_PER_S);
   if (whole < 60) return whole < 10 ? seconds(us) : `${whole} s`;
   const { large, small, smallS, per } = UNIT_PAIRS.find(({ belowS }) => whole < belowS) ?? DAYS;
@@ -54,7 +54,7 @@ export function longSpan(us: number): string {
  * Formats a duration as seconds with one decimal. It rounds to milliseconds first, so that a lag of 1.25 s, give or take a microsecond,
  * does not flicker between two values.
  */
-export function tenths(us: number): string {
+export function secondsWithTenths(us: number): string {
   return `${(Math.round(Math.round(us / 1_000) / 100) / 10).toFixed(1)} s`;
 }
 
@@ -108,7 +108,7 @@ export function tickMs(value: number): string {
 }
 
 /** Returns a text's width in Latin letters. A Chinese character counts as two. */
-export function lettersOf(text: string): number {
+export function widthInLetters(text: string): number {
   return text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
 }
 
@@ -123,12 +123,12 @@ export function sentenceCase(words: string): string {
 }
 
 /** Formats a timestamp with no-break spaces, so that it does not wrap inside a sentence. */
-export function unbrokenTs(ts: Ts): string {
+export function noBreakTs(ts: Ts): string {
   return shortTs(ts).replaceAll(/\s/g, '\u202f');
 }
 
 /** Formats a round-trip time: `60 ms`, `0.5 ms`. */
-export function distanceWords(us: number): string {
+export function formatRoundTrip(us: number): string {
   return `${Math.round(us / 10) / 100} ms`;
 }
 
@@ -141,7 +141,7 @@ export function withoutPadding(value: string, others: readonly (string | null)[]
   if (number !== undefined) return `#${number}`;
   const bare = (text: string) => text.replace(/\.{4,}…?$/, '');
   const hasTwin = others.some(
-    (other) => other !== null && differ(other, value) && bare(other) === bare(value),
+    (other) => other !== null && textsDiffer(other, value) && bare(other) === bare(value),
   );
   return hasTwin ? value : bare(value);
 }

@@ -1,22 +1,22 @@
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { TraceEvent, TraceKind } from '../../model/trace.ts';
 import { withShortTs } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { englishLines } from '../../model/words/log/index.ts';
 import { lineOf } from '../../model/words/log/lines.ts';
 import type { LinesFor } from '../../model/words/log/lines.ts';
-import { isStatement, put, putChain } from '../../model/words/statement.ts';
-import type { Vocabulary } from '../../model/words/statement.ts';
+import { isStatement, formatStatement, formatCauseChain } from '../../model/words/statement.ts';
+import type { MessageTexts } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
 import { engineEn } from './en/engine.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
-import type { BugWords } from './en/bugs.ts';
-import type { ForkWords } from './en/fork/index.ts';
-import type { MenuWords } from './en/menu.ts';
-import type { MessageWords } from './en/messages.ts';
-import type { WaterfallWords } from './en/waterfall.ts';
-import type { FormWords } from './form-words.ts';
+import type { BugStrings } from './en/bugs.ts';
+import type { ForkStrings } from './en/fork/index.ts';
+import type { MenuStrings } from './en/menu.ts';
+import type { MessageStrings } from './en/messages.ts';
+import type { WaterfallStrings } from './en/waterfall.ts';
+import type { FormStrings } from './form-words.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -28,43 +28,45 @@ export const LANGUAGES: readonly { readonly id: Language; readonly name: string 
 ];
 
 /**
- * The page's strings in the current language. {@link speak} replaces this object's groups, so read it while rendering (`say.map.down`), and
+ * The page's strings in the current language. {@link loadLanguage} replaces this object's groups, so read it while rendering (`say.map.down`), and
  * never keep a part of it in a module constant.
  */
 export const say: Strings = { ...en };
 
 /** The current language's formatters for the engine's statements, and for the lines of its log. */
-let vocabulary: Vocabulary = engineEn;
+let vocabulary: MessageTexts = engineEn;
 let lines: LinesFor<TraceKind> = englishLines;
 
 /**
  * One language's translations of the texts whose English is defined next to the code: rules, checks and stories by id, search keywords, and
  * the lazily loaded strings.
  */
-export interface Catalogues {
+export interface Translations {
   readonly rules: Readonly<Record<string, string>>;
   readonly checks: Readonly<Record<string, string>>;
   readonly keywords: Readonly<Record<string, readonly string[]>>;
-  readonly fork: ForkWords;
-  readonly waterfall: WaterfallWords;
-  readonly messages: MessageWords;
-  readonly form: FormWords;
-  readonly bugs: BugWords;
-  readonly menu: MenuWords;
+  readonly fork: ForkStrings;
+  readonly waterfall: WaterfallStrings;
+  readonly messages: MessageStrings;
+  readonly form: FormStrings;
+  readonly bugs: BugStrings;
+  readonly menu: MenuStrings;
   story(id: string, text: string): string | undefined;
 }
 
 /** The current language's translations; null while the language is English. */
-let catalogues: Catalogues | null = null;
+let catalogues: Translations | null = null;
 
 /** Formats a statement of the engine, or a chain of them, in the page's language. A plain string is returned unchanged. */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
-  return withShortTs(isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary));
+  return withShortTs(
+    isStatement(told) ? formatStatement(told, vocabulary) : formatCauseChain(told, vocabulary),
+  );
 }
 
 /** Formats a trace event as a line of the log, in the page's language. */
-export function tellEvent(event: TraceEvent): string {
+export function eventLogText(event: TraceEvent): string {
   return withShortTs(lineOf(withTypedQuoted(event), lines, vocabulary));
 }
 
@@ -73,23 +75,23 @@ function withTypedQuoted(event: TraceEvent): TraceEvent {
   const quoted = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
     const text: unknown = Reflect.get(event, field);
     const isTyped = 'key' in event && typeof text === 'string';
-    return isTyped && withStageNames(text) !== text ? [[field, `“${text}”`]] : [];
+    return isTyped && withDisplayNames(text) !== text ? [[field, `“${text}”`]] : [];
   });
   return quoted.length === 0 ? event : { ...event, ...Object.fromEntries(quoted) };
 }
 
 /** Returns the formatters for the engine's statements in the page's language. */
-export function spoken(): Vocabulary {
+export function currentVocabulary(): MessageTexts {
   return vocabulary;
 }
 
 /** Returns a check's title in the page's language, or the English `title` if there is no translation. */
-export function tellCheck(id: string, title: string): string {
+export function translateCheck(id: string, title: string): string {
   return catalogues?.checks[id] ?? title;
 }
 
 /** Returns a protocol rule's description in the page's language. */
-export function tellRule({ id, words }: { readonly id: string; readonly words: string }): string {
+export function translateRule({ id, words }: { readonly id: string; readonly words: string }): string {
   return catalogues?.rules[id] ?? words;
 }
 
@@ -97,7 +99,7 @@ export function tellRule({ id, words }: { readonly id: string; readonly words: s
  * Translates the title, the summary or a caption of the story `id`. A text that is not in the library, such as an edited one, is returned
  * unchanged.
  */
-export function tellStory(id: string | undefined, text: string): string {
+export function translateStory(id: string | undefined, text: string): string {
   return catalogues?.story(id ?? '', text) ?? text;
 }
 
@@ -105,15 +107,15 @@ export function tellStory(id: string | undefined, text: string): string {
  * Returns the strings of a lazily loaded part of the page, in the current language. The caller passes the English strings, so that a first
  * visit need not load them.
  */
-export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'waterfall'>(
+export function lazyStrings<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'waterfall'>(
   part: Part,
-  inEnglish: Catalogues[Part],
-): Catalogues[Part] {
+  inEnglish: Translations[Part],
+): Translations[Part] {
   return catalogues?.[part] ?? inEnglish;
 }
 
 /** Returns the translations of a story search keyword in the page's language. */
-export function keywordNames(keyword: string): readonly string[] {
+export function keywordTranslations(keyword: string): readonly string[] {
   return catalogues?.keywords[keyword] ?? [];
 }
 
@@ -121,19 +123,19 @@ export function keywordNames(keyword: string): readonly string[] {
  * Switches the page's strings to `language`; the caller must then render everything again. A language other than English is loaded on first
  * use.
  */
-export async function speak(language: Language): Promise<void> {
+export async function loadLanguage(language: Language): Promise<void> {
   if (language === 'en') {
     Object.assign(say, en);
     catalogues = null;
     vocabulary = engineEn;
     lines = englishLines;
   } else {
-    const [{ zh }, { cataloguesZh, chineseLines, engineZh }] = await Promise.all([
+    const [{ zh }, { translationsZh, chineseLines, engineZh }] = await Promise.all([
       import('./zh/page/index.ts'),
       import('./zh/index.ts'),
     ]);
     Object.assign(say, zh);
-    catalogues = cataloguesZh;
+    catalogues = translationsZh;
     vocabulary = engineZh;
     lines = chineseLines;
   }

@@ -2,7 +2,7 @@
  * A delimiter that precedes each markup character in a marked sentence. Like a MIME boundary it is random, so no key, value or name
  * contains it or needs escaping. It consists of Unicode noncharacters, which no search for words or spaces matches.
  */
-export const BOUNDARY = String.fromCharCode(
+export const MARKUP_BOUNDARY = String.fromCharCode(
   ...Array.from({ length: 12 }, () => 0xfdd0 + Math.floor(32 * Math.random())),
 );
 
@@ -11,6 +11,8 @@ export const BOUNDARY = String.fromCharCode(
  * markup: an interpolated value stays plain text, except for marks that this tag made. `narration/markup.ts` parses the result.
  */
 export function marked(template: TemplateStringsArray, ...filled: readonly (string | number)[]): string {
-  const raw = template.map((text) => text.replaceAll(/\[\[|\||\]\]/g, (sign) => BOUNDARY + sign.charAt(0)));
+  const raw = template.map((text) =>
+    text.replaceAll(/\[\[|\||\]\]/g, (sign) => MARKUP_BOUNDARY + sign.charAt(0)),
+  );
   return String.raw({ raw }, ...filled);
 }

@@ -1,13 +1,13 @@
 import { afterEach, expect, test } from 'vitest';
-import { statementOf } from '../../model/actions/index.ts';
-import { asTyped } from '../../model/actions/raw.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import { typedActionStatement } from '../../model/actions/raw.ts';
 import type { Action } from '../../model/command.ts';
-import { speak, tell, tellEvent } from './index.ts';
+import { loadLanguage, tell, eventLogText } from './index.ts';
 
 const SET = { do: 'setReads', reader: 'far' } as const;
 const READ = { do: 'read', reader: 'far', key: 't1_r3' } as const;
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test.each<[Action, string, string]>([
   [
@@ -36,11 +36,17 @@ test.each<[Action, string, string]>([
   [{ ...READ, reader: '7' }, 'let reader 7 read "t1_r3"', '让读客户端 7 读 "t1_r3"'],
   [{ do: 'get', key: 'read' }, 'get key=read', 'get key=read'],
 ])('%j is told in words, also in the log', { timeout: 60_000 }, async (action, english, chinese) => {
-  const says = statementOf(action);
+  const says = actionStatement(action);
   expect(tell(says)).toBe(english);
   expect(
-    tellEvent({ kind: 'command.applied', id: 'c', action: action.do, given: asTyped(action), says }),
+    eventLogText({
+      kind: 'command.applied',
+      id: 'c',
+      action: action.do,
+      given: typedActionStatement(action),
+      says,
+    }),
   ).toContain(english);
-  await speak('zh');
+  await loadLanguage('zh');
   expect(tell(says)).toBe(chinese);
 });

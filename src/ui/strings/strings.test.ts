@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { en } from './en/index.ts';
-import { say, speak } from './index.ts';
+import { say, loadLanguage } from './index.ts';
 import { zh } from './zh/page/index.ts';
 
 /** Returns the dotted path of every string in a group, such as `map.down`. */
@@ -10,15 +10,15 @@ function leaves(group: object, path = ''): string[] {
   );
 }
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 describe('the words of the page', () => {
   it('exchange in place, so that whoever reads them draws the new language', async () => {
     expect(say.map.down).toBe(en.map.down);
-    await speak('zh');
+    await loadLanguage('zh');
     expect(say.map.down).toBe('宕机');
     expect(say.map.storeName(3)).toBe('store 3');
-    await speak('en');
+    await loadLanguage('en');
     expect(say.map.down).toBe(en.map.down);
   });
 

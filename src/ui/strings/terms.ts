@@ -1,6 +1,6 @@
 /** The sections of the glossary, in their order. */
-export const AREAS = ['raft', 'region', 'time', 'write', 'cdc', 'ticdc', 'run'] as const;
-export type Area = (typeof AREAS)[number];
+export const GLOSSARY_AREAS = ['raft', 'region', 'time', 'write', 'cdc', 'ticdc', 'run'] as const;
+export type GlossaryArea = (typeof GLOSSARY_AREAS)[number];
 
 /**
  * The technical terms that the page explains in place. A term is listed under its first name; its other names are also recognized in
@@ -134,7 +134,7 @@ export const TERMS = [
 
 interface TermNames {
   readonly id: string;
-  readonly area: Area;
+  readonly area: GlossaryArea;
   readonly names: readonly [string, ...string[]];
   readonly zh?: readonly string[];
   /** Set if the term is also an everyday word, and so is not marked in sentences. */
@@ -147,6 +147,6 @@ export type Term = TermNames & { readonly id: TermId };
 const NAMES: ReadonlyMap<TermId, string> = new Map(TERMS.map(({ id, names }) => [id, names[0]]));
 
 /** Returns the name under which a term is listed in the glossary. */
-export function nameOf(id: TermId): string {
+export function termName(id: TermId): string {
   return NAMES.get(id) ?? id;
 }

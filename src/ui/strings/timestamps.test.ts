@@ -2,18 +2,18 @@ import { afterEach, expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
 import type { Statement } from '../../model/words/index.ts';
-import { put } from '../../model/words/statement.ts';
+import { formatStatement } from '../../model/words/statement.ts';
 import { shortTs } from './format.ts';
-import { speak, tell, tellEvent } from './index.ts';
+import { loadLanguage, tell, eventLogText } from './index.ts';
 
 const TS = composeTs(2_464, 7);
 
-afterEach(() => speak('en'));
+afterEach(() => loadLanguage('en'));
 
 test.each(['en', 'zh'] as const)(
   'answers and log lines spell a timestamp as the stage does: %s',
   async (language) => {
-    await speak(language);
+    await loadLanguage(language);
     const answers: Statement[] = [
       ['answer.written', TS],
       ['answer.read', 'v', TS],
@@ -22,14 +22,17 @@ test.each(['en', 'zh'] as const)(
       ['answer.all-read', [['row.version', 'k', 'v', TS]], 0],
       ['answer.txn-begun', TS],
     ];
-    const texts = [...answers.map((each) => tell(each)), tellEvent({ kind: 'ts.flushed', store: 1, ts: TS })];
+    const texts = [
+      ...answers.map((each) => tell(each)),
+      eventLogText({ kind: 'ts.flushed', store: 1, ts: TS }),
+    ];
     expect(texts.filter((text) => !text.includes(shortTs(TS)))).toEqual([]);
   },
 );
 
 test('the wording that scripts get stays as it is', () => {
-  expect(put(['answer.written', TS], english)).toBe('ok, version 645922823');
-  expect(put(['answer.txn-begun', TS], english)).toBe('begun at 2 464 ms · 7');
-  expect(put(['inspect.label', 'nothingToDo'], english)).toBe('nothing to do');
+  expect(formatStatement(['answer.written', TS], english)).toBe('ok, version 645922823');
+  expect(formatStatement(['answer.txn-begun', TS], english)).toBe('begun at 2 464 ms · 7');
+  expect(formatStatement(['inspect.label', 'nothingToDo'], english)).toBe('nothing to do');
   expect(tell(['inspect.label', 'nothingToDo'])).toBe('idle PD schedulers');
 });

@@ -121,7 +121,7 @@ export function accountsAt(
 }
 
 /** Where downstream's accounts come from: for each span its capture, the index of its first account, and how many it has. */
-export function sourceOf(frame: Frame, accounts: readonly AccountRow[]) {
+export function accountSourcesOf(frame: Frame, accounts: readonly AccountRow[]) {
   const before = (boundary: string) =>
     accounts.filter(({ key }) => encodeRawKey(key) < encodeRawKey(boundary)).length;
   const spans = frame.captures
@@ -180,7 +180,7 @@ export interface RecoveryPoints {
   redo?: Ts;
 }
 
-export function pointsAt(records: readonly TraceRecord[], now: SimTime): RecoveryPoints {
+export function recoveryPointsAt(records: readonly TraceRecord[], now: SimTime): RecoveryPoints {
   const points: RecoveryPoints = {};
   for (const { at, event } of records) {
     if (at > now) break;

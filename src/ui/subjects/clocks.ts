@@ -4,7 +4,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { physicalMs, type Ts, composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
 import { upstreamRegions } from '../base/lookup.ts';
-import { keyAt } from './key.ts';
+import { keyHistoryAt } from './key.ts';
 
 const STORES_MAX = 5;
 const VERSIONS_MAX = 3;
@@ -53,7 +53,7 @@ export interface ClocksPicture {
 }
 
 export function clocksAt(frame: Frame, records: readonly TraceRecord[], key: string | null): ClocksPicture {
-  const story = key === null ? null : keyAt(records, key, frame.at);
+  const story = key === null ? null : keyHistoryAt(records, key, frame.at);
   const written = story?.versions.toSorted((a, b) => a.at - b.at) ?? [];
   const { granted, jumps } = grantsIn(records, frame);
   const pastTs = key === null ? granted : written.reduce((most, { ts }) => maxTs(most, ts), TS_ZERO);

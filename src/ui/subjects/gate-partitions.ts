@@ -1,4 +1,4 @@
-import type { DoneJob } from '../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 
@@ -10,7 +10,7 @@ const PARTITIONS_MAX = 4;
  * How a message carries a newly added column: `without` it or `with` it. `early`: with it, although the row is older than the column.
  * `null`: NULL in place of its default.
  */
-export type Message = 'without' | 'with' | 'early' | 'null';
+export type MessageColumnState = 'without' | 'with' | 'early' | 'null';
 
 /** One table's messages in each partition of a topic, before and after an ADD COLUMN. */
 export interface Partitions {
@@ -18,9 +18,9 @@ export interface Partitions {
   /** The added column's name; null before the first ADD COLUMN. */
   readonly column: string | null;
   readonly tapes: readonly {
-    readonly before: readonly Message[];
+    readonly before: readonly MessageColumnState[];
     readonly hasDdl: boolean;
-    readonly after: readonly Message[];
+    readonly after: readonly MessageColumnState[];
   }[];
 }
 
@@ -30,33 +30,33 @@ export interface Partitions {
  */
 export function partitionsOf(
   count: number,
-  jobs: readonly DoneJob[],
+  jobs: readonly CommittedDdlJob[],
   usual: { readonly id: number; readonly name: string },
   events: readonly TraceEvent[],
 ): Partitions {
   const added = jobs.filter(({ op }) => op === 'addColumn');
   const all = added.map((job) => around(job, job.after ?? usual, count, events));
   const wrong = all.find(({ tapes }) =>
-    tapes.some(({ before, after }) => [...before, ...after].some(isWrong)),
+    tapes.some(({ before, after }) => [...before, ...after].some(isWrongMessage)),
   );
   const arrived = all.findLast(({ tapes }) => tapes.some(({ after }) => after.length > 0));
   return wrong ?? arrived ?? all.at(-1) ?? around(null, usual, count, events);
 }
 
-export function isWrong(message: Message): boolean {
+export function isWrongMessage(message: MessageColumnState): boolean {
   return message === 'early' || message === 'null';
 }
 
 function around(
-  job: DoneJob | null,
+  job: CommittedDdlJob | null,
   table: { readonly id: number; readonly name: string },
   count: number,
   events: readonly TraceEvent[],
 ): Partitions {
   const column = job?.column ?? null;
   const tapes = Array.from({ length: Math.min(count, PARTITIONS_MAX) }, () => ({
-    before: [] as Message[],
-    after: [] as Message[],
+    before: [] as MessageColumnState[],
+    after: [] as MessageColumnState[],
   }));
   let hasArrived = false;
   let isCanal = true;
@@ -83,7 +83,7 @@ function around(
 }
 
 /** How a message with a row committed at `ts` carries the column that `job` adds. */
-function kindOf(text: string, ts: number, job: DoneJob | null): Message {
+function kindOf(text: string, ts: number, job: CommittedDdlJob | null): MessageColumnState {
   const column = job?.column ?? null;
   if (job === null || column === null || !text.includes(`"${column}":`)) return 'without';
   if (ts <= job.ts) return 'early';

@@ -1,13 +1,13 @@
 import { hash32 } from '../../base/hash.ts';
 import {
   ACCOUNTS_ONLY,
-  barsAllTables,
-  endOfTable,
+  isGlobalBarrier,
+  jobThatEndedTable,
   nameOfJob,
   tableAt,
-  verbOf,
+  ddlVerbOf,
 } from '../../model/catalogue.ts';
-import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { ChangefeedRow, Frame, ProcessHealth, SqlTableRow, TargetRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { isJobKey, parseRecordKey, tableOfKey } from '../../model/record-key.ts';
@@ -20,8 +20,8 @@ import type { Ts } from '../../model/ts.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 import { partitionsOf } from './gate-partitions.ts';
 import type { Partitions } from './gate-partitions.ts';
-import { hasId, isDropped, tableLines } from './table-lines.ts';
-import type { TableLine } from './table-lines.ts';
+import { hasId, isDropped, tableHistories } from './table-lines.ts';
+import type { TableHistory } from './table-lines.ts';
 import { chosenChangefeed } from '../base/lookup.ts';
 
 const LANES_MAX = 4;
@@ -37,7 +37,7 @@ const LOCK_US = 300_000;
  * target. `open`: the target has it. `skipped` and `twice` are violations. `refused`: a recovery cannot go back across it. `replayed`: redo
  * apply has executed it.
  */
-export interface Gate {
+export interface DdlGate {
   readonly verb: string;
   readonly column: string;
   readonly ageMs: number;
@@ -49,9 +49,9 @@ export interface Gate {
 }
 
 /** A row change: its age, its row's handle, and whether it went wrong. */
-export type Dot = readonly [ageMs: number, handle: number, isWrong: boolean];
+export type RowChangeDot = readonly [ageMs: number, handle: number, isWrong: boolean];
 
-export interface Lane {
+export interface TableLane {
   /** The table as it is upstream; null once it is dropped. */
   readonly upstream: SqlTableRow | null;
   /** The table as it is in the target; null if the target is not a database, or lacks the table. */
@@ -62,7 +62,7 @@ export interface Lane {
   /** The age of the table's resolved ts; null while no capture pulls the table. */
   readonly resolvedMs: number | null;
   /** The row changes that have not reached the target, and those that went wrong; a sample if there are many. */
-  readonly dots: readonly Dot[];
+  readonly dots: readonly RowChangeDot[];
   /**
    * Counts of row changes. `waiting`: resolved, but not yet in the target. `early`: arrived before an earlier schema change. `lost`:
    * missing although the checkpoint has passed them.
@@ -72,9 +72,9 @@ export interface Lane {
   readonly lost: number;
 }
 
-export interface GatePicture {
-  readonly lanes: readonly Lane[];
-  readonly gates: readonly Gate[];
+export interface DdlGateData {
+  readonly lanes: readonly TableLane[];
+  readonly gates: readonly DdlGate[];
   readonly checkpointMs: number | null;
   /** The DDL job table: the age of its resolved ts, and whether a lock holds that ts back. */
   readonly jobs: { readonly resolvedMs: number | null; readonly isLocked: boolean };
@@ -103,7 +103,11 @@ interface Known {
 }
 
 /** The tables of a changefeed, and the schema changes on their way through it. */
-export function gateAt(frame: Frame, records: readonly TraceRecord[], chosen: string | null): GatePicture {
+export function ddlGatesAt(
+  frame: Frame,
+  records: readonly TraceRecord[],
+  chosen: string | null,
+): DdlGateData {
   const changefeed = chosenChangefeed(frame, chosen);
   const target = frame.targets.find((row) => changefeed === undefined || row.changefeed === changefeed.id);
   const catalogue = frame.tables?.catalogue ?? ACCOUNTS_ONLY;
@@ -122,8 +126,10 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[], chosen: st
     (each) => each.changefeed === (changefeed?.id ?? target?.changefeed),
   )?.rules;
   const known = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
-  const lastChange = ({ jobs }: TableLine) => jobs.at(-1)?.ts ?? 0;
-  const present = tableLines(catalogue).filter((line) => !isDropped(line) || lastChange(line) >= checkpoint);
+  const lastChange = ({ jobs }: TableHistory) => jobs.at(-1)?.ts ?? 0;
+  const present = tableHistories(catalogue).filter(
+    (line) => !isDropped(line) || lastChange(line) >= checkpoint,
+  );
   const lastChanged = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
   const lines = present.filter((line) => lastChanged.includes(line));
   const gates = lines.flatMap(({ jobs }, lane) => jobs.flatMap((job) => gateOf(job, lane, known) ?? []));
@@ -158,31 +164,31 @@ function isViolated(events: readonly TraceEvent[], ...ids: readonly string[]): b
 }
 
 function gateOf(
-  job: DoneJob,
+  job: CommittedDdlJob,
   lane: number,
   { changefeed, filter, events, checkpoint, ageOf }: Known,
-): Gate | null {
+): DdlGate | null {
   if (![job.before, job.after].some((table) => table !== null && filterAccepts(filter, table.name)))
     return null;
   const arrivals = events.flatMap((event) =>
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
   const runningUs = changefeed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
-  let is: Gate['is'] = runningUs === null ? 'closed' : 'running';
+  let is: DdlGate['is'] = runningUs === null ? 'closed' : 'running';
   if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
   else if (arrivals > 0) is = 'open';
   else if (checkpoint > job.ts) is = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
   is = inRecovery(job, events) ?? is;
   if (is === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
   return {
-    ...{ verb: verbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is, lane },
+    ...{ verb: ddlVerbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is, lane },
     runningUs: is === 'running' ? runningUs : null,
-    barsAll: barsAllTables(job.op),
+    barsAll: isGlobalBarrier(job.op),
   };
 }
 
 /** Returns whether the newest recovery was refused because of this DDL job, or replayed it; null if neither. */
-function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
+function inRecovery(job: CommittedDdlJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
   const at = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
   const newest = events[at];
   if (newest === undefined) return null;
@@ -195,7 +201,7 @@ function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'r
     : null;
 }
 
-function laneOf(line: TableLine, known: Known): Lane {
+function laneOf(line: TableHistory, known: Known): TableLane {
   const { frame, changefeed, target, ageOf } = known;
   const { id, name, columns, indexes = [] } = line.table;
   const pulled = frame.captures
@@ -209,7 +215,7 @@ function laneOf(line: TableLine, known: Known): Lane {
     // Sample the changes by a hash of their timestamps, so that the same dots stay from frame to frame.
     return changes
       .filter(({ ts }) => hash32(String(ts)) % step === 0)
-      .map(({ ts, key }): Dot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
+      .map(({ ts, key }): RowChangeDot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
   });
   // Until a RENAME arrives, the target has the table under a former name.
   const [downstream = null] = line.definitions
@@ -236,7 +242,7 @@ function deliveredBy(event: TraceEvent): readonly Change[] {
   return event.keys.map((key, i) => ({ key, ts: event.tss[i] ?? TS_ZERO }));
 }
 
-function changesOf(line: TableLine, { frame, catalogue, filter, events, checkpoint }: Known) {
+function changesOf(line: TableHistory, { frame, catalogue, filter, events, checkpoint }: Known) {
   const owed = new Map<string, Change>();
   const arrived = new Set<string>();
   const early: Change[] = [];
@@ -252,7 +258,7 @@ function changesOf(line: TableLine, { frame, catalogue, filter, events, checkpoi
       if (!hasId(line, id)) continue;
       if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
-      else if (ts <= (endOfTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
+      else if (ts <= (jobThatEndedTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
         owed.set(`${key} ${ts}`, { key, ts });
     }
     for (const { key, ts } of deliveredBy(event)) {

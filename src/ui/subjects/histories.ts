@@ -34,7 +34,7 @@ export interface DownstreamCommit {
 }
 
 /** The drawn items of a longer list, before and after the syncpoint, and how many are left out. */
-export interface Folded<T> {
+export interface Truncated<T> {
   readonly before: readonly T[];
   readonly after: readonly T[];
   readonly hidden: number;
@@ -46,8 +46,8 @@ export interface Histories {
   readonly pairs: readonly Pair[];
   /** The timestamp of the next syncpoint, once upstream has passed it; otherwise null. */
   readonly dueTs: Ts | null;
-  readonly txns: Folded<UpstreamTxn>;
-  readonly commits: Folded<DownstreamCommit>;
+  readonly txns: Truncated<UpstreamTxn>;
+  readonly commits: Truncated<DownstreamCommit>;
   readonly counts: Readonly<Record<UpstreamTxn['state'], number>>;
   /** The number of rows that are on one side of the syncpoint upstream, and on the other side downstream. */
   readonly crossing: number;
@@ -106,7 +106,8 @@ export function historiesAt(
     ),
     commits: shown,
     counts: countsOf(later, isLost && (tool.way === null || recovery.equal !== null) ? recovery : null),
-    crossing: txns.flatMap(({ ts, arrivals }) => arrivals.filter((at) => crosses(ts, at, pair))).length,
+    crossing: txns.flatMap(({ ts, arrivals }) => arrivals.filter((at) => crossesSyncpoint(ts, at, pair)))
+      .length,
     sum: commits.findLast(({ isUndone }) => !isUndone)?.sum ?? null,
     rightSum: bank?.sum ?? null,
     isLost,
@@ -116,7 +117,11 @@ export function historiesAt(
   };
 }
 
-export function crosses(ts: Ts, arrival: Ts | null, { primaryTs, secondaryTs }: Pair = NO_PAIR): boolean {
+export function crossesSyncpoint(
+  ts: Ts,
+  arrival: Ts | null,
+  { primaryTs, secondaryTs }: Pair = NO_PAIR,
+): boolean {
   return arrival !== null && ts <= primaryTs !== arrival <= secondaryTs;
 }
 
@@ -226,7 +231,7 @@ function foldCommits(
   commits: readonly DownstreamCommit[],
   { secondaryTs }: Pair,
   undo: UndoRow | null,
-): Folded<DownstreamCommit> {
+): Truncated<DownstreamCommit> {
   const later = commits.filter(({ ts }) => ts > secondaryTs);
   const inverted =
     undo?.mode === 'reverse' ? later.filter(({ ts }) => undo.inverses.some((each) => each.ts === ts)) : [];
@@ -242,8 +247,8 @@ function foldCommits(
 function foldTxns(
   earlier: readonly UpstreamTxn[],
   later: readonly UpstreamTxn[],
-  commits: Folded<DownstreamCommit>,
-): Folded<UpstreamTxn> {
+  commits: Truncated<DownstreamCommit>,
+): Truncated<UpstreamTxn> {
   const drawn = new Set<Ts | null>([...commits.before, ...commits.after].map(({ ts }) => ts));
   const rankOf = ({ state, arrivals }: UpstreamTxn) =>
     2 * Number(state === 'torn') + Number(arrivals.some((at) => drawn.has(at)));

@@ -3,7 +3,7 @@ import type { Frame, StoreRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rehearsesRestart, weightOf } from '../../scenario/document/imported.ts';
+import { rehearsesRestart, realRegionCountOf } from '../../scenario/document/imported.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
@@ -13,14 +13,14 @@ import { say } from '../strings/index.ts';
  * Returns the total number of steps in an imported cluster's change: from the plan, or else the replicas that the leaving stores held. 0 if
  * nothing is to change.
  */
-export function plannedOf(scenario: ScenarioDoc, { leaving }: ImportedCounts): number {
+export function plannedStepCount(scenario: ScenarioDoc, { leaving }: ImportedCounts): number {
   const { rehearsal, cluster } = scenario;
   if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
   return rehearsesRestart(scenario) ? cluster.stores.length : rehearsal.replicas + rehearsal.dropped;
 }
 
-export function countOf(scenario: ScenarioDoc, regions: ImportedCounts['stopped']): number {
-  return regions.reduce((sum, { id }) => sum + weightOf(scenario, id), 0);
+export function realRegionCount(scenario: ScenarioDoc, regions: ImportedCounts['stopped']): number {
+  return regions.reduce((sum, { id }) => sum + realRegionCountOf(scenario, id), 0);
 }
 
 export function upstreamStores({ stores }: Frame): readonly StoreRow[] {

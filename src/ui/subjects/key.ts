@@ -10,7 +10,7 @@ export interface Version {
   readonly value: string | null;
 }
 
-export interface Answer {
+export interface ReadResult {
   readonly request: number;
   readonly at: SimTime;
   /** When the client sent the request. */
@@ -19,16 +19,16 @@ export interface Answer {
 }
 
 /** A key's acknowledged versions in the order of their timestamps, and what reads got, oldest first. */
-export interface KeyPicture {
+export interface KeyHistory {
   readonly key: string;
   readonly versions: readonly Version[];
-  readonly reads: readonly Answer[];
+  readonly reads: readonly ReadResult[];
 }
 
-export function keyAt(records: readonly TraceRecord[], key: string, at: SimTime): KeyPicture {
+export function keyHistoryAt(records: readonly TraceRecord[], key: string, at: SimTime): KeyHistory {
   const asked = new Map<number, { readonly at: SimTime; readonly value: string | null }>();
   const versions: Version[] = [];
-  const reads: Answer[] = [];
+  const reads: ReadResult[] = [];
   for (const record of records) {
     const { event } = record;
     if (record.at > at) break;

@@ -2,19 +2,19 @@ import type { TraceKind } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import type { Subject } from './subject.ts';
 
-export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
-export const MERGE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
+export const CLIENT_TRACE_KINDS: readonly TraceKind[] = ['client.invoked', 'client.acked'];
+export const MERGE_TRACE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.flushed'];
 
 /** By story id, the kinds of trace record that the endings in `story-answers.ts` read. */
-export const ANSWER_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
-  'h9-cas-order': CLIENT_KINDS,
-  'one-batch-twice': CLIENT_KINDS,
+export const ENDING_TRACE_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
+  'h9-cas-order': CLIENT_TRACE_KINDS,
+  'one-batch-twice': CLIENT_TRACE_KINDS,
   'ckpt-query-epoch': ['stream.read'],
 } satisfies Partial<Record<StoryId, readonly TraceKind[]>>;
 
 const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
-  clocks: [...CLIENT_KINDS, ...GRANT_KINDS],
+  clocks: [...CLIENT_TRACE_KINDS, ...GRANT_KINDS],
   sink: ['queue.appended', 'queue.watermark', 'storage.put', 'sql.committed'],
   gate: [
     'txn.commit-proposed',
@@ -64,8 +64,8 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
 };
 
 /** Returns the kinds of trace record that a subject's picture needs besides the frame. */
-export function kindsFor(subject: Subject): readonly TraceKind[] {
+export function traceKindsFor(subject: Subject): readonly TraceKind[] {
   if (subject.is === 'spans') return subject.isFenced ? ['sink.sent', 'raw.refused'] : [];
-  if (subject.is === 'copies') return subject.isCounted ? CLIENT_KINDS : [];
+  if (subject.is === 'copies') return subject.isCounted ? CLIENT_TRACE_KINDS : [];
   return subject.is === 'clocks' && subject.key === null ? GRANT_KINDS : (KINDS[subject.is] ?? []);
 }

@@ -1,9 +1,9 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { Sheet } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/sheet.ts';
 
 /** Returns the positions of the spans picture's parts, also used to place click targets and notes over it. */
-export function layoutSpans(captures: number, columns: number, { w, h, em, hasLabels }: Sheet) {
+export function layoutSpans(captures: number, columns: number, { w, h, em, hasLabels }: DrawingArea) {
   const left = hasLabels ? 6.2 * em : 0;
   const top = hasLabels ? 1.6 * em : 0;
   const target = rect(left, h - 2.2 * em, w - left, 2.2 * em);

@@ -2,13 +2,13 @@ import type { PeerRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { changeOf, replicasAt } from './replicas.ts';
-import type { Entry, Replica, Told } from './replicas.ts';
+import { regionChangeOf, replicasAt } from './replicas.ts';
+import type { Entry, Replica, AckedWrite } from './replicas.ts';
 
 const INDEXES_MAX = 6;
 
 /** One index of one store's Raft log: its entry, and any entry that was lost there. */
-export interface Slot {
+export interface LogSlot {
   readonly index: number;
   readonly entry: Entry | null;
   readonly lost: Entry | null;
@@ -24,7 +24,7 @@ export interface LogRow {
   /** The last index that the store has applied; set only while it is late in applying the next. */
   readonly appliedTo?: number;
   /** The store's log slots, one for each of the picture's indexes. */
-  readonly slots: readonly Slot[];
+  readonly slots: readonly LogSlot[];
 }
 
 /** The data of the Raft log picture: the few entries of a Region that matter, on each of its stores. */
@@ -33,7 +33,7 @@ export interface LogPicture {
   /** The log indexes to show, the most informative first, so that a narrow drawing can drop the last ones. */
   readonly indexes: readonly number[];
   readonly rows: readonly LogRow[];
-  readonly told: readonly Told[];
+  readonly told: readonly AckedWrite[];
 }
 
 /**
@@ -90,7 +90,9 @@ function withChanges(
   late: readonly PeerRow[],
 ): number[] {
   const changes = replicas
-    .flatMap(({ entries }) => [...entries.values()].flatMap((entry) => (changeOf(entry) ? entry.index : [])))
+    .flatMap(({ entries }) =>
+      [...entries.values()].flatMap((entry) => (regionChangeOf(entry) ? entry.index : [])),
+    )
     .sort((a, b) => a - b);
   const usual = indexes.toSpliced(2, 0, ...changes.slice(-1));
   if (late.length === 0) return usual;
@@ -117,7 +119,7 @@ function differs(replicas: readonly Replica[], index: number): boolean {
 }
 
 /** A write that was acknowledged although no majority of the logs has it. */
-export function toldTooEarly({ told, rows }: LogPicture): Told | undefined {
+export function ackedWithoutMajority({ told, rows }: LogPicture): AckedWrite | undefined {
   return told.find(({ index, term }) => {
     const holders = rows.filter(({ slots }) =>
       slots.some(({ entry }) => entry?.index === index && entry.term === term),

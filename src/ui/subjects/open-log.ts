@@ -3,7 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { RoundRow } from '../../model/waits.ts';
+import type { QuorumRoundRow } from '../../model/waits.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 
 /** The Region whose cells on the stage are expanded into its Raft log, and the trace records that the log is drawn from. */
@@ -18,8 +18,8 @@ export interface OpenLog {
  * Returns the Regions whose Raft logs explain a wait, the oldest wait first: an entry lacks its majority, or a vote was refused because of
  * the candidate's log.
  */
-export function logsThatExplain({ rounds }: Frame): RegionId[] {
-  const isAboutLogs = ({ what, answers }: RoundRow) =>
+export function regionsWaitingOnLog({ rounds }: Frame): RegionId[] {
+  const isAboutLogs = ({ what, answers }: QuorumRoundRow) =>
     what === 'commit' || answers.some(({ refusal }) => refusal === 'log');
   return rounds
     .filter((round) => round.ended?.isWon !== true && isAboutLogs(round))
@@ -28,7 +28,7 @@ export function logsThatExplain({ rounds }: Frame): RegionId[] {
 }
 
 /** The Regions in which a running store applies late, leaders first. A Region that was merged away counts as the one that has its keys. */
-export function logsNotApplied({ peers, stores, regions }: Frame): RegionId[] {
+export function regionsApplyingLate({ peers, stores, regions }: Frame): RegionId[] {
   const running = new Set(
     stores.flatMap(({ id, cluster, health }) => (cluster === 'upstream' && health === 'up' ? id : [])),
   );

@@ -1,7 +1,7 @@
 import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { known, pdNowMs } from '../base/timestamps.ts';
+import { isRealTs, pdNowMs } from '../base/timestamps.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 
 /**
@@ -13,7 +13,14 @@ const STORES_MAX = 9;
 const REGIONS_MAX = 32;
 
 /** A replica's state in the simplified cluster picture. `busy` means merging, receiving a snapshot or handing over leadership. */
-export type Cell = 'leader' | 'follower' | 'learner' | 'leaderless' | 'candidate' | 'busy' | 'none';
+export type ReplicaCellState =
+  | 'leader'
+  | 'follower'
+  | 'learner'
+  | 'leaderless'
+  | 'candidate'
+  | 'busy'
+  | 'none';
 
 export interface ClusterPicture {
   readonly stores: readonly {
@@ -21,7 +28,7 @@ export interface ClusterPicture {
     readonly health: ProcessHealth;
     /** True if a fault affects the store or its zone, or PD is emptying the store. */
     readonly isTroubled: boolean;
-    readonly cells: readonly Cell[];
+    readonly cells: readonly ReplicaCellState[];
     /** The locks of named transactions on this store; absent if there are none. */
     readonly locks?: readonly OutlinedLock[];
   }[];
@@ -71,7 +78,7 @@ function locksOn(store: number, regions: readonly RegionRow[], { transactions }:
   });
 }
 
-function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Cell {
+function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): ReplicaCellState {
   if (peer === undefined) return region.stores.includes(store) ? 'follower' : 'none';
   if (peer.note === 'merging' || peer.note === 'snapshot' || peer.note === 'transferring') return 'busy';
   if (peer.role === 'leader') return 'leader';
@@ -92,7 +99,7 @@ export interface TidePicture extends ClusterPicture {
 
 export function tideAt(frame: Frame): TidePicture {
   const nowMs = pdNowMs(frame, frame.at);
-  const ageOf = (ts: Ts) => (known(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
+  const ageOf = (ts: Ts) => (isRealTs(ts) ? Math.max(0, Math.round(nowMs - physicalMs(ts))) : null);
   return {
     ...clusterAt(frame),
     columns: upstreamRegions(frame.regions)

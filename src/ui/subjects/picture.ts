@@ -1,9 +1,9 @@
 import type { Frame } from '../../model/frame.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { accountsAt, pointsAt, rollbackRecordsAt, sourceOf } from './accounts.ts';
+import { accountsAt, recoveryPointsAt, rollbackRecordsAt, accountSourcesOf } from './accounts.ts';
 import { clocksAt } from './clocks.ts';
 import { counterAt } from './copies.ts';
-import { gateAt } from './gate.ts';
+import { ddlGatesAt } from './gate.ts';
 import { historiesAt } from './histories.ts';
 import { logAt } from './log.ts';
 import { clusterAt, tideAt, viewsAt } from './outlines.ts';
@@ -17,7 +17,7 @@ export type Picture = ReturnType<typeof pictureOf>;
 export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
 
 /**
- * Returns the data of a subject's picture at a frame. `records` are of the kinds in `kindsFor(subject)`, and may reach beyond the frame.
+ * Returns the data of a subject's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
  * Without a `changefeed`, the first is drawn.
  */
 export function pictureOf(
@@ -37,9 +37,9 @@ export function pictureOf(
         is: subject.is,
         ...accounts,
         ...(rolledBack.length > 0 && { rolledBack }),
-        ...(subject.isDownstream && { source: sourceOf(frame, accounts.accounts) }),
+        ...(subject.isDownstream && { source: accountSourcesOf(frame, accounts.accounts) }),
         right: reads[0]?.sum ?? null,
-        points: pointsAt(records, upTo),
+        points: recoveryPointsAt(records, upTo),
       };
     }
     case 'log':
@@ -49,7 +49,7 @@ export function pictureOf(
     case 'sink':
       return { is: subject.is, ...sinkAt(frame, records, changefeed) };
     case 'gate':
-      return { is: subject.is, ...gateAt(frame, records, changefeed) };
+      return { is: subject.is, ...ddlGatesAt(frame, records, changefeed) };
     case 'spans':
       return { is: subject.is, ...spansAt(frame, changefeed, records) };
     case 'relay':

@@ -1,4 +1,4 @@
-import type { PointAnswer } from '../../model/trade-off.ts';
+import type { PointResults } from '../../model/trade-off.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import type { DialId } from '../../scenario/trade-off/dials.ts';
 import text from './recorded.json?raw';
@@ -11,7 +11,9 @@ export interface Recording {
   /** The headline value of each design, and of its baseline. */
   readonly cards: Readonly<Record<DesignId, Readonly<Record<'own' | 'baseline', number>>>>;
   /** The recorded results of each trade-off dial. `of` is a hash of the dial's documents and its story's golden run. */
-  readonly dials: Readonly<Record<DialId, { readonly of: number; readonly answers: readonly PointAnswer[] }>>;
+  readonly dials: Readonly<
+    Record<DialId, { readonly of: number; readonly answers: readonly PointResults[] }>
+  >;
 }
 
 export const RECORDING = JSON.parse(text) as Recording;

@@ -33,7 +33,7 @@ export interface Replica {
 }
 
 /** A write that was acknowledged to its client, with the index and term of its log entry. */
-export interface Told extends Write {
+export interface AckedWrite extends Write {
   readonly index: number;
   readonly term: number;
   readonly at: SimTime;
@@ -72,7 +72,7 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
 }
 
 /** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */
-export function changeOf(entry: Entry | null | undefined) {
+export function regionChangeOf(entry: Entry | null | undefined) {
   return REGION_CHANGES.find((change) => change === entry?.kind);
 }
 
@@ -151,7 +151,7 @@ function note(replica: Replica, { at, event }: TraceRecord): void {
 }
 
 /** Returns the acknowledged writes with their log entries. A request that was retried counts with its last proposal. */
-function toldIn(records: readonly TraceRecord[], proposals: readonly Proposal[]): Told[] {
+function toldIn(records: readonly TraceRecord[], proposals: readonly Proposal[]): AckedWrite[] {
   const byRequest = new Map(proposals.map((each) => [`${each.request}/${each.key}`, each]));
   return records.flatMap(({ at, event }) => {
     if (event.kind !== 'client.acked') return [];

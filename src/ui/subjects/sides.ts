@@ -7,7 +7,7 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
 /** A run's scenario, frame and summary at one moment. */
-export interface Measured {
+export interface MeasuredRun {
   /** The run's scenario, with the commands that the run has now. */
   readonly scenario: ScenarioDoc;
   readonly frame: Frame;
@@ -15,10 +15,10 @@ export interface Measured {
 }
 
 /** A design's run and its baseline run, measured over the same time range. */
-export interface Compared {
+export interface DesignComparison {
   readonly design: DesignId;
-  readonly own: Measured;
-  readonly baseline: (Measured & { readonly series: SeriesWindow }) | null;
+  readonly own: MeasuredRun;
+  readonly baseline: (MeasuredRun & { readonly series: SeriesWindow }) | null;
 }
 
 /** Identifies one side of a design's comparison by what sets it apart. The UI strings have a name for each. */
@@ -40,7 +40,7 @@ export type SideId =
   | 'leader';
 
 /** One side of a design's comparison, which is one column of its table. */
-export interface Side extends Measured {
+export interface ComparisonSide extends MeasuredRun {
   /** What sets this side apart; null for a streaming cluster that differs from another only by its id. */
   readonly id: SideId | null;
   readonly stream: StreamSummary | null;
@@ -49,7 +49,7 @@ export interface Side extends Measured {
 }
 
 /** Returns the sides of a comparison: the run first, then its baseline. Each streaming cluster is a side of its own. */
-export function sidesOf({ design, own, baseline }: Compared): Side[] {
+export function sidesOf({ design, own, baseline }: DesignComparison): ComparisonSide[] {
   const runs = [
     { ...own, isBaseline: false },
     ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
@@ -97,6 +97,6 @@ function methodOf(scenario: ScenarioDoc, way: string | null | undefined): SideId
 }
 
 /** True if a command has slowed or failed a materialized view; the remaining views are then called "the others". */
-export function hasTroubledView(sides: readonly Side[]): boolean {
+export function hasTroubledView(sides: readonly ComparisonSide[]): boolean {
   return sides.some(({ stream }) => stream?.views.some(({ isTroubled }) => isTroubled) === true);
 }

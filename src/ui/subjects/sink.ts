@@ -11,7 +11,7 @@ const TAPES_MAX = 4;
 const REPLAY_US = 1_500_000;
 
 /** One item that arrived at a sink's target: a change in a partition, a data file, a transaction, or a watermark. */
-export interface Tile {
+export interface ArrivedItem {
   /** `original`: some of the tile's rows arrive again later. `repeat`: all or some of its rows have arrived before. */
   readonly is: 'new' | 'original' | 'repeat' | 'watermark';
   /** The key of a change in a partition; '' for other tiles. */
@@ -24,17 +24,17 @@ export interface Tile {
  * The sequence of items that arrived in one partition, bucket or database. It is split into `before` and `after` where the newest replay of
  * duplicates began, or else at its end.
  */
-export interface Tape {
+export interface ArrivalSequence {
   readonly partition: number | null;
-  readonly before: readonly Tile[];
-  readonly after: readonly Tile[];
+  readonly before: readonly ArrivedItem[];
+  readonly after: readonly ArrivedItem[];
   /** The number of rows that arrived, of which `repeated` were duplicates. */
   readonly rows: number;
   readonly repeated: number;
 }
 
 export interface SinkTarget extends Pick<TargetRow, 'process' | 'kind' | 'health' | 'balances'> {
-  readonly tapes: readonly Tape[];
+  readonly tapes: readonly ArrivalSequence[];
   readonly lagUs: number | null;
   /** How often the topic's consumer met an older version of a key after a newer one. */
   readonly backwards: number;
@@ -78,7 +78,10 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: st
   };
 }
 
-type Placed = { -readonly [Field in keyof Tile]: Tile[Field] } & { at: number; partition: number | null };
+type Placed = { -readonly [Field in keyof ArrivedItem]: ArrivedItem[Field] } & {
+  at: number;
+  partition: number | null;
+};
 
 /** Records a change. If the change was seen before, its tile becomes a `repeat`, and the tile that first had it an `original`. */
 function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): void {
@@ -90,7 +93,7 @@ function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): 
   if (first.is === 'new') first.is = 'original';
 }
 
-function tapesOf(records: readonly TraceRecord[], partitions: readonly (number | null)[]): Tape[] {
+function tapesOf(records: readonly TraceRecord[], partitions: readonly (number | null)[]): ArrivalSequence[] {
   const firsts = new Map<string, Placed>();
   const tiles: Placed[] = [];
   let replayAt = Infinity;

@@ -13,7 +13,7 @@ import { pdNowMs } from '../base/timestamps.ts';
  * A capture's relation to a span. `stops`: told to stop, but its last rows are still in flight. `orphan`: the capture is dead, but the
  * owner still assigns the span to it.
  */
-export type Holding = 'prepares' | 'writes' | 'stops' | 'orphan';
+export type SpanHoldState = 'prepares' | 'writes' | 'stops' | 'orphan';
 
 export interface SpanColumn {
   readonly span: string;
@@ -22,7 +22,7 @@ export interface SpanColumn {
   /** The name of the span's table, in a scenario with tables. */
   readonly table?: string;
   /** Each capture's relation to this span, in the order of the captures; null if a capture does not have the span. */
-  readonly holdings: readonly (Holding | null)[];
+  readonly holdings: readonly (SpanHoldState | null)[];
   /** For each capture, how many of its rows the target has just refused as Fenced. Absent if there are none. */
   readonly fenced?: readonly number[];
   /** How far the target is behind in this span; null where neither the owner nor a capture knows. */
@@ -48,7 +48,7 @@ export interface SpansPicture {
 
 const FENCED_SHOWN_US = 2 * US_PER_S;
 
-const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
+const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], SpanHoldState>> = {
   Preparing: 'prepares',
   Prepared: 'prepares',
   Replicating: 'writes',
@@ -158,6 +158,6 @@ function spanOfTable(id: number) {
   return { span: `[${startWords}, ${endWords})`, startWords, endWords };
 }
 
-export function canWrite(holding: Holding | null): boolean {
+export function canWrite(holding: SpanHoldState | null): boolean {
   return holding === 'writes' || holding === 'stops';
 }

@@ -4,7 +4,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { SubjectId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import type { HistoriesSubject } from './histories.ts';
-import { kindsFor } from './kinds.ts';
+import { traceKindsFor } from './kinds.ts';
 
 /** What a story's picture shows, with the parameters that the picture needs. */
 export type Subject =
@@ -24,30 +24,34 @@ export type Subject =
 /** The most records per trace query, limited because each query copies its records from the worker. */
 const RECORDS = 8_000;
 
-export type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
+export type TraceFetcher = (filter: TraceFilter) => Promise<TraceWindow>;
 
-export function recordsFor(subject: Subject, before: SimTime, ask: Ask): Promise<readonly TraceRecord[]> {
-  if (subject.is === 'histories') return apart(ask, before, kindsFor(subject));
+export function fetchSubjectRecords(
+  subject: Subject,
+  before: SimTime,
+  ask: TraceFetcher,
+): Promise<readonly TraceRecord[]> {
+  if (subject.is === 'histories') return apart(ask, before, traceKindsFor(subject));
   // The schema change picture needs message contents, to show which messages of a topic have a new column.
-  const asking: Ask = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
-  return recordsOf(asking, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);
+  const asking: TraceFetcher = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
+  return fetchRecords(asking, before, traceKindsFor(subject), subject.is === 'log' ? subject.region : null);
 }
 
 /** Fetches trace records, with a separate query for the first kind, so that it does not crowd out the rare kinds. */
 async function apart(
-  ask: Ask,
+  ask: TraceFetcher,
   before: SimTime,
   kinds: readonly TraceKind[],
 ): Promise<readonly TraceRecord[]> {
   const both = await Promise.all(
-    [kinds.slice(0, 1), kinds.slice(1)].map((some) => recordsOf(ask, before, some, null)),
+    [kinds.slice(0, 1), kinds.slice(1)].map((some) => fetchRecords(ask, before, some, null)),
   );
   return both.flat().sort((a, b) => a.n - b.n);
 }
 
 /** Fetches the trace records of these kinds, in order, limited to one Region if `region` is given. */
-export async function recordsOf(
-  ask: Ask,
+export async function fetchRecords(
+  ask: TraceFetcher,
   before: SimTime,
   kinds: readonly TraceKind[],
   region: RegionId | null,

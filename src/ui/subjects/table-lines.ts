@@ -1,18 +1,18 @@
-import type { Catalogue, DoneJob } from '../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../model/catalogue.ts';
 import type { Table } from '../../model/table-row.ts';
 
 /** A table as its users think of it: TRUNCATE gives it another id and RENAME another name, and it stays the same table. */
-export interface TableLine {
+export interface TableHistory {
   /** The table's successive definitions, oldest first. */
   readonly definitions: readonly Table[];
   /** The table's newest definition. */
   readonly table: Table;
-  readonly jobs: readonly DoneJob[];
+  readonly jobs: readonly CommittedDdlJob[];
 }
 
 /** Returns the history of every table, including dropped ones, in the order of their creation. */
-export function tableLines({ initial, jobs }: Catalogue): readonly TableLine[] {
-  const lines = initial.map((table): TableLine => ({ definitions: [table], table, jobs: [] }));
+export function tableHistories({ initial, jobs }: Catalogue): readonly TableHistory[] {
+  const lines = initial.map((table): TableHistory => ({ definitions: [table], table, jobs: [] }));
   for (const job of jobs) {
     const table = job.after ?? job.before;
     if (table === null) continue;
@@ -27,10 +27,10 @@ export function tableLines({ initial, jobs }: Catalogue): readonly TableLine[] {
   return lines;
 }
 
-export function hasId({ definitions }: TableLine, id: number): boolean {
+export function hasId({ definitions }: TableHistory, id: number): boolean {
   return definitions.some((table) => table.id === id);
 }
 
-export function isDropped({ jobs }: TableLine): boolean {
+export function isDropped({ jobs }: TableHistory): boolean {
   return jobs.at(-1)?.after === null;
 }

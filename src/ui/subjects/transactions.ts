@@ -2,8 +2,8 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
-import { isTxn } from '../../model/txn-life.ts';
-import type { TxnLife } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
+import type { TxnTimeline } from '../../model/txn-life.ts';
 import type { LockRow, LockWaitRow, OpenTxn } from '../../model/txn.ts';
 import { regionsById } from '../base/lookup.ts';
 import { pdNowMs, tsMs } from '../base/timestamps.ts';
@@ -24,7 +24,7 @@ export interface DrawnTxn {
   readonly colour: number;
   /** The transaction's state while it is open; undefined once its client has finished with it, or has died. */
   readonly open: OpenTxn | undefined;
-  readonly life: TxnLife | undefined;
+  readonly life: TxnTimeline | undefined;
   /** The transaction's locks on all replicas. `leaderLocks` are those on leaders. */
   readonly locks: readonly LockRow[];
   readonly leaderLocks: readonly LockRow[];
@@ -34,8 +34,8 @@ export interface DrawnTxn {
   readonly holds: readonly RegionId[];
 }
 
-export interface Cast {
-  readonly lives: readonly TxnLife[];
+export interface TxnDrawOptions {
+  readonly lives: readonly TxnTimeline[];
   readonly followed: string | null;
   /** The names of the named transactions, in the order of their colours. */
   readonly names: readonly string[];
@@ -54,14 +54,14 @@ export function colourOfTxn(name: string | null, names: readonly string[], nth =
 }
 
 /** Returns the transactions to draw: the followed one, the named ones, and those that block or are blocked. */
-export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Cast): DrawnTxn[] {
+export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: TxnDrawOptions): DrawnTxn[] {
   if (frame.transactions === null) return [];
   const { open, locks, waits } = frame.transactions;
   const leads = ({ region, store }: LockRow) => regionsById(frame.regions).get(region)?.leader === store;
   const holders = holdersOf(frame, locks.filter(leads));
   const known = [...open, ...lives];
   const chosen = known
-    .filter((txn) => txn.name !== null || isTxn(txn, followed))
+    .filter((txn) => txn.name !== null || txnHasId(txn, followed))
     .map(({ startTs }) => startTs);
   const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
   const isNoticed = (ts: Ts) => showsAll || chosen.includes(ts) || isOld(ts);
@@ -104,18 +104,18 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
  * Returns the lock wait that closed a deadlock cycle. The store refuses such a request at once, but the cycle is shown until the victim's
  * locks are gone.
  */
-function closingWaitOf(life: TxnLife | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
+function closingWaitOf(life: TxnTimeline | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
   const wait = life?.waits.find(({ deadlockAt }) => deadlockAt !== null);
   if (life === undefined || wait === undefined || locks.length === 0) return undefined;
   return { startTs: life.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
 }
 
 /** Returns a transaction's title: its name, or else what it does, or its start ts. */
-export function titleOfTxn({ name, startTs, says }: Pick<TxnLife, 'name' | 'startTs' | 'says'>): string {
+export function titleOfTxn({ name, startTs, says }: Pick<TxnTimeline, 'name' | 'startTs' | 'says'>): string {
   if (name !== null) return name;
   return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${shortTs(startTs)}`;
 }
 
-export function titleOfDrawn({ name, startTs, open, life }: DrawnTxn): string {
+export function titleOfDrawnTxn({ name, startTs, open, life }: DrawnTxn): string {
   return titleOfTxn({ name, startTs, says: (open ?? life)?.says ?? null });
 }

@@ -13,11 +13,11 @@ const KEY = 'raftide.theme';
 const DARK = '(prefers-color-scheme: dark)';
 const CONTRAST = '(prefers-contrast: more)';
 
-export function storedChoice(): ThemeChoice {
+export function storedThemeChoice(): ThemeChoice {
   return themeNamed(browserStorage.get(KEY)) ?? 'system';
 }
 
-export function storeChoice(choice: ThemeChoice): void {
+export function storeThemeChoice(choice: ThemeChoice): void {
   browserStorage.set(KEY, choice === 'system' ? null : choice);
 }
 

@@ -3,7 +3,7 @@ import { must } from '../../base/assert.ts';
 import { overlaps, rect, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintLine } from './paint-line.ts';
+import { paintCauseLine } from './paint-line.ts';
 
 function paintedTag(taken: Rect[]): Rect {
   const roundRect = vi.fn<(x: number, y: number, w: number, h: number) => void>();
@@ -12,7 +12,7 @@ function paintedTag(taken: Rect[]): Rect {
   const context = { ctx, unit: 1, colours: {}, frame: {}, layout: { pd: null, bands } };
   const column = { regions: [1], isBin: false, startKey: '', x: 0, w: 120 };
   const hold = { names: ['capture A is paused'], ends: [], lock: null };
-  paintLine(context as PaintContext, rect(0, 0, 720, 150), [{ column, y: 60 }], hold, taken);
+  paintCauseLine(context as PaintContext, rect(0, 0, 720, 150), [{ column, y: 60 }], hold, taken);
   return rect(...must(roundRect.mock.lastCall, 'a tag'));
 }
 

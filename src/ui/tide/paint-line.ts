@@ -1,21 +1,21 @@
 import type { StoreRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { SECOND_CLUSTER } from '../../model/outcome.ts';
+import { DOWNSTREAM_TARGET } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { deliveryOf } from '../base/lookup.ts';
-import { dot, stroke, widthOf, write, type Lettering } from '../base/pen.ts';
-import type { Hold } from '../causes/line.ts';
-import { cellsOf } from '../stage/key-axis.ts';
+import { drawDot, stroke, widthOf, drawText, type TextStyle } from '../base/pen.ts';
+import type { CauseLine } from '../causes/line.ts';
+import { cellExtentOf } from '../stage/key-axis.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';
-import type { Line } from '../stage/layout.ts';
+import type { StoreLine } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
 /** The width of the strip for timestamps at the left edge of the resolved-ts view (tide). */
-export const STAMP_PX = 108;
+export const TIMESTAMP_STRIP_PX = 108;
 
 interface Start {
   readonly column: Column;
@@ -26,18 +26,18 @@ interface Start {
  * Paints a line from each stuck resolved ts to its root cause, and to the lock involved. The line's label avoids the boxes in `taken`, and
  * is added to them.
  */
-export function paintLine(
+export function paintCauseLine(
   context: PaintContext,
   tide: Rect,
   starts: readonly Start[],
-  hold: Hold,
+  hold: CauseLine,
   taken: Rect[],
 ): void {
   const colour = context.colours.accent;
   // Draw only one line to PD: a second line across all zones would only hide them.
   const isFar = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
   const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
-    const cells = cellsOf(column);
+    const cells = cellExtentOf(column);
     return { x: cells.x + cells.w - Math.min(12, cells.w / 4), y };
   });
   const lockLine = storeLine(context, ({ id }) => id === hold.lock?.store);
@@ -46,7 +46,7 @@ export function paintLine(
       const end = path.at(-1);
       if (end === undefined) continue;
       stroke(context, [from, ...path], { colour, width: 2 });
-      for (const point of [from, end]) dot(context, point, 3.5, colour);
+      for (const point of [from, end]) drawDot(context, point, 3.5, colour);
     }
     if (lockLine?.stores.some(({ process }) => hold.ends.includes(process)))
       paintLockLeg(context, hold, lockLine, from.x);
@@ -59,7 +59,7 @@ export function paintLine(
   const y = isBelow
     ? Math.min(tide.y + tide.h - 11, first.y + (goesDown ? 34 : 16))
     : Math.min(tide.y + 12, first.y - 30);
-  const inset = context.layout.isCompact ? 0 : STAMP_PX * Math.max(0.9, context.unit);
+  const inset = context.layout.isCompact ? 0 : TIMESTAMP_STRIP_PX * Math.max(0.9, context.unit);
   const tag = tagOf(context, hold.names, { x: first.x, y }, { x: tide.x + inset, w: tide.w - inset });
   if (tag === null) return;
   const box = clearOf(taken, tag.box, tide);
@@ -97,18 +97,18 @@ function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   if (kind === 'client') return [{ x, y: layout.client.y + layout.client.h }];
   const target = deliveryOf(frame, changefeed)?.target;
   const isTarget =
-    target === SECOND_CLUSTER
+    target === DOWNSTREAM_TARGET
       ? cluster === 'recovery' && (kind === 'store' || kind === 'pd')
       : target === process;
   return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];
 }
 
-function storeLine({ layout }: PaintContext, isMeant: (store: StoreRow) => boolean): Line | undefined {
+function storeLine({ layout }: PaintContext, isMeant: (store: StoreRow) => boolean): StoreLine | undefined {
   return layout.bands.flatMap(({ lines }) => lines).find(({ stores }) => stores.some(isMeant));
 }
 
 /** Paints a branch of the cause line to the lock of another Region on the same store. It runs below the cells, so that it crosses no text. */
-function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: number): void {
+function paintLockLeg(context: PaintContext, { lock }: CauseLine, line: StoreLine, from: number): void {
   const column = context.axis.columnOf(lock?.region ?? 0);
   if (column === undefined || (column.x <= from && from <= column.x + column.w)) return;
   const bottom = line.cellY + line.cellH;
@@ -124,7 +124,7 @@ function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: n
     ],
     { colour, width: 2 },
   );
-  dot(context, { x: to, y: bottom }, 3.5, colour);
+  drawDot(context, { x: to, y: bottom }, 3.5, colour);
   // Keep the label between the two ends: fault notes use this strip too, at its left end and below the lock.
   const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
   const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
@@ -133,7 +133,7 @@ function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: n
 
 interface Tag {
   readonly words: string;
-  readonly lettering: Lettering;
+  readonly lettering: TextStyle;
   readonly box: Rect;
 }
 
@@ -161,5 +161,5 @@ function paintTag(context: PaintContext, { words, lettering, box }: Tag): void {
   ctx.lineWidth = 1.3;
   ctx.strokeStyle = colours.accent;
   ctx.stroke();
-  write(context, words, box.x + box.w / 2, box.y + box.h / 2, lettering);
+  drawText(context, words, box.x + box.w / 2, box.y + box.h / 2, lettering);
 }

@@ -1,31 +1,40 @@
-import { haveSameRoot, linkOf } from '../../model/cause.ts';
+import { haveSameRoot, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { deliveryOf, regionsById } from '../base/lookup.ts';
-import { brief, shortTs } from '../strings/format.ts';
+import { briefDuration, shortTs } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { known, pdNowMs, tsMs } from '../base/timestamps.ts';
+import { isRealTs, pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 import type { Column } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
-import { dot, faded, level, pill, stroke, trace, widthOf, write } from '../base/pen.ts';
-import { curveOf, extentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
+import {
+  drawDot,
+  withOpacity,
+  horizontalLine,
+  drawPill,
+  stroke,
+  tracePath,
+  widthOf,
+  drawText,
+} from '../base/pen.ts';
+import { lagCurveOf, spanExtentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintLine, STAMP_PX } from './paint-line.ts';
-import { holdOf } from '../causes/line.ts';
+import { paintCauseLine, TIMESTAMP_STRIP_PX } from './paint-line.ts';
+import { causeLineOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
 /** The most cause lines that are drawn. More would hide the stage, and mostly end at the same cause. */
-export const LINES_MAX = 2;
+export const CAUSE_LINES_MAX = 2;
 
 /** One column's resolved ts, drawn as a water level. `ageUs` is eased, so that the level rises instead of jumping. */
-export interface Water {
+export interface ResolvedTsColumn {
   readonly column: Column;
   readonly ts: Ts;
   readonly ageUs: number;
@@ -47,21 +56,21 @@ function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
 export function paintTide(
   context: PaintContext,
   box: Rect,
-  waters: readonly Water[],
+  waters: readonly ResolvedTsColumn[],
   depthUs: number,
 ): number | null {
   const { colours, state, now, changefeed, layout } = context;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const own = checkpointOf(curveOf(state.journal?.lags, changefeed));
+  const own = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(context.frame.regions);
   const stuck = waters.filter(
     ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
   );
-  level(context, box.x, box.x + box.w, box.y, { colour: colours.line });
+  horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
   for (const water of waters)
-    paintWater(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
+    paintResolvedTsColumn(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
   const nearPx = 24 * Math.max(1, context.unit);
   for (const { column, ageUs } of waters)
     context.parts.push([
@@ -86,7 +95,7 @@ export function paintTide(
     !layout.isCompact &&
     layout.choice === null
   )
-    write(context, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
+    drawText(context, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
   if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
   return checkpointY;
 }
@@ -98,7 +107,7 @@ export function paintTide(
 function paintLines(
   context: PaintContext,
   box: Rect,
-  stuck: readonly Water[],
+  stuck: readonly ResolvedTsColumn[],
   yOf: (us: number) => number,
   checkpointY: number | null,
   labels: Rect[],
@@ -117,13 +126,13 @@ function paintLines(
   const starts = stuck
     .filter(({ column }) => column.regions.some(isHeld))
     .sort((a, b) => a.ts - b.ts)
-    .slice(0, LINES_MAX)
+    .slice(0, CAUSE_LINES_MAX)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
   // Omit the line's label if locks are drawn, since their labels take its place. The target's bar names the same cause.
-  const hold = holdOf(frame, cause);
-  paintLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
+  const hold = causeLineOf(frame, cause);
+  paintCauseLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
 /**
@@ -132,13 +141,13 @@ function paintLines(
  */
 function columnOfCause(cause: Cause, context: PaintContext): Column | undefined {
   const { frame, changefeed, axis } = context;
-  const id = linkOf(cause, 'via.span')?.[1];
+  const id = innermostChainLink(cause, 'via.span')?.[1];
   const span = frame.changefeeds
     .find((each) => each.id === changefeed)
     ?.spans.find((each) => each.span === id);
-  const right = span === undefined ? Infinity : extentOf(span, context)[1];
+  const right = span === undefined ? Infinity : spanExtentOf(span, context)[1];
   return (
-    axis.columnOf(linkOf(cause, 'via.resolved-ts')?.[1] ?? 0) ??
+    axis.columnOf(innermostChainLink(cause, 'via.resolved-ts')?.[1] ?? 0) ??
     axis.columns.findLast(({ x, w }) => x + w <= right + 1) ??
     axis.columns[0]
   );
@@ -156,13 +165,13 @@ function paintCheckpoints(
   const right = box.x + box.w;
   for (const other of state.journal?.lags ?? [])
     if (other.changefeed !== changefeed && other.checkpoint !== null && other.checkpoint.ts !== TS_ZERO)
-      level(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
+      horizontalLine(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
-  level(context, box.x, right, ownY, { colour, width: 2 });
+  horizontalLine(context, box.x, right, ownY, { colour, width: 2 });
   // Extend the checkpoint's line to the lag plot, to show that the lag curve traces this level.
   const { lag } = layout;
   if (lag !== null && layout.hasChart && !layout.isStacked && !context.hidden.has('cluster'))
-    faded(context, 0.4, () => level(context, right, lag.x, ownY, { colour }));
+    withOpacity(context, 0.4, () => horizontalLine(context, right, lag.x, ownY, { colour }));
 }
 
 /** Marks the worst checkpoint lag of the current episode, once the checkpoint has recovered from it. */
@@ -177,14 +186,14 @@ function paintWorstLag(
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
   const worstUs = worstLagOf(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
-  level(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
-  pill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
+  horizontalLine(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
+  drawPill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
 }
 
-export function paintWater(
+export function paintResolvedTsColumn(
   context: PaintContext,
   box: Rect,
-  { column, ts }: Water,
+  { column, ts }: ResolvedTsColumn,
   y: number,
   checkpointY: number | null,
   isStuck: boolean,
@@ -204,13 +213,13 @@ export function paintWater(
     const x = left + ((right - left) * i) / count;
     return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVE_PX - phase / 3)) };
   });
-  trace(context, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
+  tracePath(context, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
   ctx.fillStyle = colours.waterTop;
   ctx.fill();
   if (checkpointY !== null) {
     const top = Math.max(y, checkpointY);
     ctx.fillStyle = colours.water;
-    faded(context, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
+    withOpacity(context, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
   }
   stroke(
     context,
@@ -225,7 +234,7 @@ export function paintWater(
  */
 function paintSinking(
   context: PaintContext,
-  waters: readonly Water[],
+  waters: readonly ResolvedTsColumn[],
   yOf: (us: number) => number,
   floor: number,
 ): void {
@@ -243,15 +252,15 @@ function paintSinking(
     // Skip dots that would cover the first column's timestamp label.
     if (
       !layout.isCompact &&
-      x < layout.header.x + STAMP_PX * layout.unit &&
+      x < layout.header.x + TIMESTAMP_STRIP_PX * layout.unit &&
       Math.abs(y - stampY) < 11 * layout.unit
     )
       continue;
     const { column } = water;
     const inset = Math.min(column.w / 2, radius + 3);
     const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    if (each.ts > water.ts) dot(context, at, radius, null, colours.deep);
-    else faded(context, 0.75, () => dot(context, at, radius, colours.deep));
+    if (each.ts > water.ts) drawDot(context, at, radius, null, colours.deep);
+    else withOpacity(context, 0.75, () => drawDot(context, at, radius, colours.deep));
   }
 }
 
@@ -259,31 +268,40 @@ function paintSinking(
  * Paints what a Region's resolved ts may not pass: a square for each lock or unapplied write. A dotted line marks the Region's newest write
  * until it is resolved.
  */
-function paintHolders(context: PaintContext, { column, ts }: Water, yOf: (us: number) => number): void {
+function paintHolders(
+  context: PaintContext,
+  { column, ts }: ResolvedTsColumn,
+  yOf: (us: number) => number,
+): void {
   const { ctx, colours, frame, axis } = context;
   const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
   if (region === undefined) return;
   const [left, right] = [column.x + 5, column.x + column.w - 5];
-  if (known(region.maxTs) && region.maxTs > ts)
-    level(context, left, right, yOf(ageOf(region.maxTs, context)), {
+  if (isRealTs(region.maxTs) && region.maxTs > ts)
+    horizontalLine(context, left, right, yOf(ageOf(region.maxTs, context)), {
       colour: colours.ink2,
       dashes: [1.5, 3],
     });
   ctx.fillStyle = colours.ink;
   for (const held of region.inFlight)
-    if (known(held.ts))
+    if (isRealTs(held.ts))
       ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, context)) - 2.5, 5, 5);
 }
 
 /** Labels a stuck resolved ts with its age. Returns the label's box, or null if there is no room. */
-function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y: number): Rect | null {
+function nameStuck(
+  context: PaintContext,
+  box: Rect,
+  { column, ageUs }: ResolvedTsColumn,
+  y: number,
+): Rect | null {
   const lettering = {
     colour: context.colours.accent,
     size: 14,
     weight: 600,
     align: 'center',
   } as const;
-  const words = [say.story.stage.stuck(ageUs), brief(ageUs)].find(
+  const words = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
     (each) => widthOf(context, each, lettering) < column.w - 2,
   );
   if (words === undefined || y < box.y + 20) return null;
@@ -293,7 +311,7 @@ function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y
   const h = 16 * Math.max(1, context.unit);
   const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
   context.ctx.fillRect(ground.x, ground.y, w, h);
-  write(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
+  drawText(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
   return ground;
 }
 
@@ -333,16 +351,16 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
     ],
   ] as const) {
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    write(context, name, left, y, lettering);
+    drawText(context, name, left, y, lettering);
     context.parts.push([part, rect(left - 2, y - 0.6 * lineH, box.x - left - 8, blockH)]);
     const stamp = stampOf(mark);
     if (isCompact && blockH > 2 * lineH)
-      write(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
+      drawText(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
     else if (blockH > 2 * lineH)
-      write(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+      drawText(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (mark === null || isCompact) continue;
     const from = left + widthOf(context, name, lettering) + 10;
-    faded(context, 0.55, () =>
+    withOpacity(context, 0.55, () =>
       stroke(
         context,
         [
@@ -355,7 +373,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
     );
     // Write the timestamp below its line, if the next line or the bottom edge leaves room.
     if (floor - mark.y > lineH + 2)
-      write(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
+      drawText(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
         colour: colours.ink,
         mono: true,
         size: 12.5,

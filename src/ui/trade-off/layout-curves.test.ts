@@ -5,14 +5,14 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { DIAL_IDS, type DialId } from '../../scenario/trade-off/dials.ts';
 import { nameOfPoint, planVary } from '../../scenario/trade-off/plan.ts';
 import { rect } from '../base/geometry.ts';
-import { runsOf } from '../chart/samples.ts';
-import { plainOf } from '../narration/markup.ts';
-import { nameOfLine, noteOnTradeOff, tellTradeOff, type Curves } from '../narration/trade-off.ts';
+import { lineSegmentsOf } from '../chart/samples.ts';
+import { stripMarkup } from '../narration/markup.ts';
+import { nameOfLine, noteOnTradeOff, describeTradeOff, type TradeOffCurves } from '../narration/trade-off.ts';
 import { RECORDING } from '../subjects/recorded.ts';
 import type { Palette } from '../theme/palette.ts';
 import { layoutCurves } from './layout-curves.ts';
 
-function curvesOf(id: DialId, name: string): Curves {
+function curvesOf(id: DialId, name: string): TradeOffCurves {
   const plan = orThrow(planVary(must(libraryDoc(id), 'a story'), [], { over: [] }));
   return {
     plan,
@@ -30,7 +30,7 @@ test.each([
   ['ckpt-global-vs-partial', 'own:20ms', /gain nothing/],
   ['capture-joins', 'own:1s', /3 of the healthy captures/],
 ] as const)('%s at %s tells a gain only where there is one', (id, name, words) => {
-  expect(plainOf(tellTradeOff(curvesOf(id, name)))).toMatch(words);
+  expect(stripMarkup(describeTradeOff(curvesOf(id, name)))).toMatch(words);
 });
 
 test.each(['broken', 'unjudged', 'unfinished', 'degraded'] as const)(
@@ -42,12 +42,14 @@ test.each(['broken', 'unjudged', 'unfinished', 'degraded'] as const)(
       answers: fine.answers.with(2, fine.answers[2]?.map((each) => ({ ...each, status })) ?? null),
     };
     const { layers } = layoutCurves(curves, 'withoutServiceMs', rect(0, 0, 300, 200), 0, {} as Palette);
-    const joined = layers.flatMap((layer) => (layer.is === 'curve' ? runsOf(layer.samples, Infinity) : []));
+    const joined = layers.flatMap((layer) =>
+      layer.is === 'curve' ? lineSegmentsOf(layer.samples, Infinity) : [],
+    );
     expect(joined.map((run) => run.map(({ at }) => at))).toEqual([
       [0, 1],
       [3, 4],
     ]);
-    expect(tellTradeOff(curves)).not.toContain('stops service');
+    expect(describeTradeOff(curves)).not.toContain('stops service');
     expect(noteOnTradeOff(curves).warns).toBe(status);
   },
 );

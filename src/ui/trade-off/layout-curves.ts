@@ -1,5 +1,5 @@
 import { FIGURES } from '../../model/figure-table.ts';
-import { isLowerBound, type PlottedId, type PointLine } from '../../model/trade-off.ts';
+import { isLowerBound, type PlottedId, type CurveKind } from '../../model/trade-off.ts';
 import { centre, type Point, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
@@ -9,11 +9,11 @@ import { text, vertical, type Shape } from '../chart/shapes.ts';
 import { roundUp } from '../chart/ticks.ts';
 import { xOf } from '../chart/time-scale.ts';
 import {
-  amountWords,
+  formatPlottedValue,
   nameOfLine,
-  pointFigureWords,
+  formatPointFigure,
   shownPoints,
-  type Curves,
+  type TradeOffCurves,
   type ShownPoint,
 } from '../narration/trade-off.ts';
 import { tickMs } from '../strings/format.ts';
@@ -31,7 +31,13 @@ const LINES = ['own', 'baseline', 'hlc'] as const;
 const ROW_PX = 17;
 
 /** Lays out the plot of one metric over the values of a setting. The x axis uses the values' indexes, so they are evenly spaced. */
-export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: number, colours: Palette) {
+export function layoutCurves(
+  curves: TradeOffCurves,
+  id: PlottedId,
+  box: Rect,
+  titlePx: number,
+  colours: Palette,
+) {
   const { plan, chosen } = curves;
   const axis: TimeAxis = { box, window: { from: -0.5, to: plan.values.length - 0.5 } };
   const all = shownPoints(curves).map((each) => ({
@@ -42,7 +48,7 @@ export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: 
   const rows = LINES.filter((line) => all.some(({ point, value }) => point.line === line && value === null));
   const values = all.flatMap(({ value }) => value ?? []);
   // A run without a valid result gets NaN, which leaves a gap in the curve.
-  const samplesOf = (line: PointLine): Sample[] =>
+  const samplesOf = (line: CurveKind): Sample[] =>
     all.flatMap(({ point, result, at, value }) =>
       point.line === line ? { at, value: (result?.status === 'ok' ? value : null) ?? Number.NaN } : [],
     );
@@ -90,7 +96,7 @@ export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: 
   return { marks, shapes, layers: plot.layers };
 }
 
-export function colourOfLine(line: PointLine, { deep, ink3, s4 }: Palette): string {
+export function colourOfLine(line: CurveKind, { deep, ink3, s4 }: Palette): string {
   return { own: deep, baseline: ink3, hlc: s4 }[line];
 }
 
@@ -127,7 +133,7 @@ function tickWords(id: PlottedId, value: number): string {
   if (value >= 100 && FIGURES[id].unit === 'ms') return `${value / 1_000} s`;
   return value > 0 && FIGURES[id].unit === 'ms'
     ? tickMs(Number(value.toPrecision(6)))
-    : amountWords(id, value).replace(/\.0(?=\s)/, '');
+    : formatPlottedValue(id, value).replace(/\.0(?=\s)/, '');
 }
 
 /** Shades the area between two curves, in each interval where both have a line segment. */
@@ -144,7 +150,7 @@ function between(own: readonly Sample[], other: readonly Sample[], colours: Pale
 
 /** Returns the labels of the points at the setting's chosen value. Each has the metric's value and the name of its line. */
 function labelsOf(
-  { plan, chosen }: Curves,
+  { plan, chosen }: TradeOffCurves,
   id: PlottedId,
   marks: readonly PointMark[],
   area: Rect,
@@ -152,7 +158,7 @@ function labelsOf(
 ): Shape[] {
   const labels = marks.flatMap(({ point, result, x, y }) => {
     if (point.value !== chosen.value || result === null) return [];
-    const figure = result.figures[id] === null ? '' : pointFigureWords(id, result);
+    const figure = result.figures[id] === null ? '' : formatPointFigure(id, result);
     const name = say.tradeOff.statuses[result.status] || (figure && nameOfLine(plan, point));
     const size = area.h > 190 && point.line !== 'hlc' ? 19 : 14;
     const figureW = textWidth(figure, { px: size, weight: 700 }) + 5;

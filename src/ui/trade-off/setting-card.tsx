@@ -2,7 +2,7 @@ import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { US_PER_S } from '../../model/time.ts';
 import { PLOTTED_IDS } from '../../model/trade-off.ts';
-import { batchEndOf, isContinuation } from '../../scenario/document/continuation.ts';
+import { headlessEndOf, isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {
   fieldsOf,
@@ -12,18 +12,23 @@ import {
   searchFields,
   type Field,
 } from '../../scenario/trade-off/fields.ts';
-import { lengthOfRuns, usualFigures } from '../../scenario/trade-off/plan.ts';
+import { lengthOfRuns, defaultFigures } from '../../scenario/trade-off/plan.ts';
 import { varyCsv, varyReport } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { saveFile } from '../base/file.ts';
 import { PHONE_PX } from '../base/geometry.ts';
-import { nameOfField, nameOfSetting, tellReason, valueWords } from '../narration/trade-off.ts';
+import {
+  nameOfField,
+  nameOfSetting,
+  describePointReason,
+  formatSettingValue,
+} from '../narration/trade-off.ts';
 import { usePage } from '../state/context.ts';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOff } from '../state/trade-off.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from '../widgets/card-button.tsx';
+import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 /**
@@ -36,7 +41,7 @@ function requestFor(scenario: ScenarioDoc, field: Field): VaryRequest {
   const until = Math.ceil((scenario.commands.at(-1)?.at ?? 0) / US_PER_S) * US_PER_S + AFTER_SCRIPT_US;
   const isLong =
     !scenario.stopWhenDrained &&
-    until < batchEndOf(scenario, null) &&
+    until < headlessEndOf(scenario, null) &&
     !scenario.commands.some(isContinuation);
   return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
 }
@@ -46,7 +51,7 @@ export function SettingCard({
   tradeOff,
   runner,
   ...place
-}: CardPlace & { tradeOff: TradeOff; runner: TradeOffRunner }) {
+}: CardAnchorProps & { tradeOff: TradeOff; runner: TradeOffRunner }) {
   const { scenario } = runner;
   const words = say.tradeOff.card;
   const fields = useMemo(() => fieldsOf(scenario), [scenario]);
@@ -56,7 +61,7 @@ export function SettingCard({
   const plan = useMemo(() => runner.plan(request), [runner, request]);
   const [, path = '', values = ''] = /^(.*?)=(.*)$/s.exec(request.over[0] ?? '') ?? [];
   const dial = plan.ok && plan.value.dial !== null ? plan.value : null;
-  const figures = request.figures?.split(',') ?? dial?.figures ?? usualFigures(scenario);
+  const figures = request.figures?.split(',') ?? dial?.figures ?? defaultFigures(scenario);
   return (
     <FloatingCard
       {...place}
@@ -87,7 +92,7 @@ export function SettingCard({
             className="field num"
             spellCheck={false}
             disabled={dial !== null}
-            value={dial?.values.map((value) => valueWords(dial, value)).join(', ') ?? values}
+            value={dial?.values.map((value) => formatSettingValue(dial, value)).join(', ') ?? values}
             onChange={({ target }) =>
               setRequest({
                 ...request,
@@ -117,7 +122,7 @@ export function SettingCard({
         {!plan.ok && <p role="alert">{plan.error}</p>}
         {plan.ok && plan.value.warnings.length > 0 && (
           <p role="alert" data-warning>
-            {plan.value.warnings.map(tellReason).join(' ')}
+            {plan.value.warnings.map(describePointReason).join(' ')}
           </p>
         )}
         <footer>
@@ -137,7 +142,12 @@ function SaveCsv({ plan, answers }: TradeOff) {
   if (plan === null) return null;
   const save = async () => {
     const link = await page.link();
-    const report = await varyReport(plan, answers, link.ok ? link.value.replace(/#.*/, '') : '', tellReason);
+    const report = await varyReport(
+      plan,
+      answers,
+      link.ok ? link.value.replace(/#.*/, '') : '',
+      describePointReason,
+    );
     saveFile('trade-off.csv', varyCsv(report), 'text/csv');
   };
   return (

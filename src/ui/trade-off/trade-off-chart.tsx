@@ -13,12 +13,12 @@ import {
   nameOfLine,
   nameOfSetting,
   noteOnTradeOff,
-  pointFigureWords,
-  tellStatus,
-  valueWords,
-  type Curves,
+  formatPointFigure,
+  describePointStatus,
+  formatSettingValue,
+  type TradeOffCurves,
 } from '../narration/trade-off.ts';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOff } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
@@ -28,7 +28,7 @@ import { SettingCard } from './setting-card.tsx';
 import './trade-off.css';
 
 interface Shown {
-  readonly curves: Curves;
+  readonly curves: TradeOffCurves;
   readonly runner: TradeOffRunner;
 }
 
@@ -57,7 +57,7 @@ export function TradeOffChart({
   const lower = rect(0, slider.y + slider.h, box.w, plotsH - upper.h);
   const shown = plan && chosen && { curves: { plan, answers, chosen }, runner };
   return (
-    <section className="trade-off" style={place(box)} aria-label={words.name} data-view="trade-off">
+    <section className="trade-off" style={rectStyle(box)} aria-label={words.name} data-view="trade-off">
       <CardButton
         open={isChoosing ?? plan === null}
         setOpen={setChoosing}
@@ -74,7 +74,7 @@ export function TradeOffChart({
         <ChevronDown size={13} aria-hidden="true" />
       </CardButton>
       {shown === null ? (
-        [upper, lower].map((each) => <div key={each.y} className="outline-shape" style={place(each)} />)
+        [upper, lower].map((each) => <div key={each.y} className="outline-shape" style={rectStyle(each)} />)
       ) : (
         <>
           <Figure {...shown} id={shown.curves.plan.figures[0]} box={upper} titlePx={0} />
@@ -84,7 +84,7 @@ export function TradeOffChart({
           </b>
           <Slider {...shown} box={slider} />
           {tableH > 0 && (
-            <div className="stage-below" style={place(rect(0, box.h - tableH + 4, box.w, tableH - 4))}>
+            <div className="stage-below" style={rectStyle(rect(0, box.h - tableH + 4, box.w, tableH - 4))}>
               <Table {...shown} />
             </div>
           )}
@@ -109,11 +109,11 @@ function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; b
       <ShapesSvg shapes={shapes} size={{ w: box.w, h: box.y + box.h }} />
       {marks.toReversed().map(({ point, result, value, x, y }) => {
         const name = [
-          valueWords(plan, point.value),
+          formatSettingValue(plan, point.value),
           nameOfLine(plan, point),
           say.tradeOff.figures[id],
-          pointFigureWords(id, result),
-          result && tellStatus(result),
+          formatPointFigure(id, result),
+          result && describePointStatus(result),
         ]
           .filter(Boolean)
           .join(' · ');
@@ -148,7 +148,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
   const input = useRef<HTMLInputElement>(null);
   const index = plan.values.indexOf(chosen.value);
   const stepPx = box.w / plan.values.length;
-  const labels = plan.values.map((value) => valueWords(plan, value));
+  const labels = plan.values.map((value) => formatSettingValue(plan, value));
   const every = Math.ceil(
     Math.max(...labels.map((label) => textWidth(label, { px: 11.5, weight: 400 }) + 8)) / stepPx,
   );
@@ -166,7 +166,7 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
     return () => element?.removeEventListener('change', onRelease);
   });
   return (
-    <div className="trade-off-slider" style={{ ...place(box), '--step': `${stepPx}px` } as CSSProperties}>
+    <div className="trade-off-slider" style={{ ...rectStyle(box), '--step': `${stepPx}px` } as CSSProperties}>
       {labels.map((label, i) => (
         <span key={plan.values[i]} aria-hidden="true">
           {i === index ? (
@@ -205,7 +205,7 @@ function Table({ curves, runner }: Shown) {
           {columns.map(({ point }) => (
             <th key={point.line} scope="col">
               <button type="button" aria-pressed={point === chosen} onClick={() => void runner.stage(point)}>
-                {nameOfLine(plan, point) || valueWords(plan, point.value)}
+                {nameOfLine(plan, point) || formatSettingValue(plan, point.value)}
               </button>
             </th>
           ))}
@@ -217,7 +217,7 @@ function Table({ curves, runner }: Shown) {
             <th scope="row">{say.tradeOff.figures[id]}</th>
             {columns.map(({ point, result }) => (
               <td key={point.line} data-status={result?.status}>
-                {pointFigureWords(id, result)}
+                {formatPointFigure(id, result)}
               </td>
             ))}
           </tr>

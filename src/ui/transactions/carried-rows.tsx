@@ -1,30 +1,30 @@
-import { isTxn } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { carriedIn, spansOf } from '../stage/capture-rows.tsx';
-import { extentOf } from '../stage/scene.ts';
+import { followedRowsInSpan, spansOf } from '../stage/capture-rows.tsx';
+import { spanExtentOf } from '../stage/scene.ts';
 import type { TxnScene } from '../stage/scene.ts';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { say } from '../strings/index.ts';
 import { colourOfTxn } from '../subjects/transactions.ts';
-import { fitting } from './words.ts';
+import { firstFittingText } from './words.ts';
 
 const DOT_PX = 9;
 
 /** Draws the followed transaction's rows as dots in their captures' lanes. A dot is hollow while only the prewrite has arrived. */
-export function CarriedRows(props: RowProps & { txns: TxnScene }) {
+export function RowsInCaptures(props: RowProps & { txns: TxnScene }) {
   const { layout, frame, txns } = props;
-  const life = txns.lives.find((each) => isTxn(each, txns.followed));
+  const life = txns.lives.find((each) => txnHasId(each, txns.followed));
   if (life === undefined || txns.carried.length === 0) return null;
   return layout.lanes.flatMap((lane, i) => {
     const capture = frame.captures[i];
     return (capture === undefined ? [] : spansOf(props, capture)).map((own) => {
-      const rows = carriedIn(props, own);
+      const rows = followedRowsInSpan(props, own);
       if (rows.length === 0) return null;
       const isCommitted = rows.every((row) => row.isCommitted);
       const choices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, life.rows);
-      const note = noteAmong(rows, extentOf(own.span, props), choices, lane, layout.unit);
+      const note = noteAmong(rows, spanExtentOf(own.span, props), choices, lane, layout.unit);
       return (
         <div
           key={`${i} ${own.span.span}`}
@@ -34,10 +34,10 @@ export function CarriedRows(props: RowProps & { txns: TxnScene }) {
             <i
               key={x}
               data-solid={isSolid || undefined}
-              style={place(rect(x - DOT_PX / 2, lane.y + (lane.h - DOT_PX) / 2, DOT_PX, DOT_PX))}
+              style={rectStyle(rect(x - DOT_PX / 2, lane.y + (lane.h - DOT_PX) / 2, DOT_PX, DOT_PX))}
             />
           ))}
-          {note !== undefined && lane.h >= 16 && <span style={place(note.box)}>{note.words}</span>}
+          {note !== undefined && lane.h >= 16 && <span style={rectStyle(note.box)}>{note.words}</span>}
         </div>
       );
     });
@@ -59,6 +59,6 @@ function noteAmong(
   });
   const preferred = [...gaps.slice(1), ...gaps.slice(0, 1)];
   return choices.flatMap((words) =>
-    preferred.filter(({ w }) => fitting([words], w, unit) !== '').map((box) => ({ words, box })),
+    preferred.filter(({ w }) => firstFittingText([words], w, unit) !== '').map((box) => ({ words, box })),
   )[0];
 }

@@ -1,13 +1,13 @@
-import { isTxn } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
 import { LONG_HOLD_US } from '../../model/txn-lives.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { brief } from '../strings/format.ts';
+import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
-import { inkOf } from './padlock.ts';
+import { txnColour } from './padlock.ts';
 import type { Rect } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
 
@@ -20,7 +20,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   if (txns === undefined) return [...plots];
   const holds = txns.lives.flatMap((life) => {
     const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
-    const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
+    const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
     return to - from >= LONG_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
   });
   // Skip overlapping holds of unnamed transactions: a dead client leaves several at once, and their shading would add up.
@@ -69,16 +69,16 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
 
 function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const { txns, colours, now, layout } = context;
-  const life = txns?.lives.find((each) => isTxn(each, txns.followed));
+  const life = txns?.lives.find((each) => txnHasId(each, txns.followed));
   if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
   const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
   const sample = { at: life.end.at, value: busyUs };
-  const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
+  const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
   const room = xOf(axis, sample.at) - axis.box.x - 10;
-  const full = say.txn.state.of(titleOfTxn(life), brief(busyUs));
-  const words = [full, brief(busyUs)].find((each) => widthOf(context, each, lettering) < room) ?? '';
+  const full = say.txn.state.of(titleOfTxn(life), briefDuration(busyUs));
+  const words = [full, briefDuration(busyUs)].find((each) => widthOf(context, each, lettering) < room) ?? '';
   return layout.isCompact
     ? [dot]
     : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];

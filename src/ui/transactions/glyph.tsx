@@ -3,7 +3,7 @@ import type { LockMark } from './layout-locks.ts';
 import { BODY, SHACKLE } from './padlock.ts';
 
 /** The padlock icon of a lock: hollow if pessimistic, solid if prewritten, ringed if primary, and struck out if lost. */
-export function Glyph({ kind, isPrimary }: { kind: LockMark['row']['kind']; isPrimary: boolean }) {
+export function LockIcon({ kind, isPrimary }: { kind: LockMark['row']['kind']; isPrimary: boolean }) {
   return (
     <svg className="txn-glyph" viewBox="-12 -12 24 24" aria-hidden="true">
       <circle r="11.2" fill="var(--panel)" stroke={isPrimary ? 'currentColor' : 'none'} />
@@ -22,15 +22,15 @@ export function LockLegend({ isShort = false }: { isShort?: boolean }) {
     <div className="txn-legend" data-short={isShort || undefined}>
       {!isShort && <small>{words.title}</small>}
       <span>
-        <Glyph kind="logged" isPrimary={false} />
+        <LockIcon kind="logged" isPrimary={false} />
         {isShort ? words.short[0] : words.hollow}
       </span>
       <span>
-        <Glyph kind="prewritten" isPrimary />
+        <LockIcon kind="prewritten" isPrimary />
         {words.primary}
       </span>
       <span>
-        <Glyph kind="prewritten" isPrimary={false} />
+        <LockIcon kind="prewritten" isPrimary={false} />
         {isShort ? words.short[1] : words.solid}
       </span>
     </div>

@@ -4,12 +4,12 @@ import type { LockRow } from '../../model/txn.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
-import { cellsOf } from '../stage/key-axis.ts';
+import { cellExtentOf } from '../stage/key-axis.ts';
 import type { Column, KeyAxis } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
-import { rowName, widthOfWords } from './words.ts';
+import { rowName, txnLabelWidth } from './words.ts';
 
 /** The most lost locks that are drawn for a transaction. A crash can lose thousands. */
 const LOST_MAX = 4;
@@ -34,7 +34,7 @@ export interface LockMark {
 
 /** Returns a key's x within its Region's cells, at least `inset` pixels from their ends. */
 export function xInColumn(key: string, column: Column, axis: KeyAxis, inset: number): number {
-  const { x, w } = cellsOf(column);
+  const { x, w } = cellExtentOf(column);
   const margin = Math.min(inset, w / 2);
   return clamp(x + ((axis.xOfRow(key) - column.x) * w) / column.w, x + margin, x + w - margin);
 }
@@ -133,7 +133,7 @@ function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayo
   } = mark;
   const column = axis.columnOf(row.region);
   if (bar !== null || column === undefined || radius < 8 || !(isOnLeader || row.kind === 'lost')) return mark;
-  const { x: left, w: cellW } = cellsOf(column);
+  const { x: left, w: cellW } = cellExtentOf(column);
   const others = all.filter((other) => other !== mark && other.y === mark.y).map(({ extent }) => extent);
   const isFree = (x: number, w: number) =>
     x >= left + 6 && x + w <= left + cellW - 6 && others.every(([start, end]) => end <= x || start >= x + w);
@@ -146,7 +146,7 @@ function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayo
     prewritten: [name],
   };
   for (const words of choices[row.kind]) {
-    const w = widthOfWords(words, unit) + 4;
+    const w = txnLabelWidth(words, unit) + 4;
     const x = [from - w, to].find((each) => isFree(each, w));
     if (x !== undefined)
       return { ...mark, label: { words, x, w }, extent: [Math.min(from, x), Math.max(to, x + w)] };

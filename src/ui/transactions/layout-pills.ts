@@ -4,10 +4,10 @@ import type { Rect } from '../base/geometry.ts';
 import type { KeyAxis } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
-import { titleOfDrawn } from '../subjects/transactions.ts';
+import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import type { LockMark } from './layout-locks.ts';
-import { stateWords, widthOfWords } from './words.ts';
+import { txnStateText, txnLabelWidth } from './words.ts';
 
 const GAP_PX = 6;
 /**
@@ -38,13 +38,14 @@ export function layoutPills(
     const xs = (leading.length > 0 ? leading : own).flatMap(({ bar, x }) => bar ?? [x ?? 0]);
     const lockless = txn.wait === undefined ? client.x : axis.xOfRow(txn.wait.key);
     const [from, to] = xs.length === 0 ? [lockless, lockless] : [Math.min(...xs), Math.max(...xs)];
-    const spoken = say.txn.state.of(titleOfDrawn(txn), stateWords(txn, now));
+    const spoken = say.txn.state.of(titleOfDrawnTxn(txn), txnStateText(txn, now));
     return { txn, spoken, words: spoken, middle: (from + to) / 2, span: to - from + 24, w: 0 };
   });
-  const widthOf = ({ words, w }: { words: string; w: number }) => Math.max(w, widthOfWords(words, unit) + 14);
+  const widthOf = ({ words, w }: { words: string; w: number }) =>
+    Math.max(w, txnLabelWidth(words, unit) + 14);
   const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
   for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour))
-    if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
+    if (needed() > client.w) pill.words = titleOfDrawnTxn(pill.txn);
   // Widen a transaction's label to span all its locks, if that does not crowd another label.
   for (const pill of pills) {
     const isClear = pills.every(

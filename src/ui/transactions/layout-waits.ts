@@ -1,13 +1,13 @@
-import { clamp, grown, overlaps, rect } from '../base/geometry.ts';
+import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { RowProps } from '../stage/spot.tsx';
 import { say } from '../strings/index.ts';
-import { titleOfDrawn } from '../subjects/transactions.ts';
+import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import { pointOfLock } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import type { TxnPill } from './layout-pills.ts';
-import { widthOfWords } from './words.ts';
+import { txnLabelWidth } from './words.ts';
 
 export interface WaitArrow {
   readonly txn: DrawnTxn;
@@ -31,7 +31,9 @@ export function layoutWaits(
   stage: Stage,
 ): WaitArrow[] {
   const placed: WaitArrow[] = [];
-  const padlocks = marks.flatMap(({ x, y, radius }) => (x === null ? [] : grown(rect(x, y, 0, 0), radius)));
+  const padlocks = marks.flatMap(({ x, y, radius }) =>
+    x === null ? [] : inflateRect(rect(x, y, 0, 0), radius),
+  );
   for (const arrow of pills.flatMap((pill) => arrowOf(pill, drawn, marks, stage) ?? [])) {
     const { label } = arrow;
     const taken = [...padlocks, ...placed.flatMap((each) => each.label ?? [])];
@@ -76,8 +78,8 @@ function arrowOf(
   const path = `M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`;
   const words = wait.isDeadlock
     ? say.txn.lock.deadlock
-    : say.txn.lock.waitsFor(say.txn.quoted(titleOfDrawn(holder)));
-  const w = widthOfWords(words, layout.unit) + 10;
+    : say.txn.lock.waitsFor(say.txn.quoted(titleOfDrawnTxn(holder)));
+  const w = txnLabelWidth(words, layout.unit) + 10;
   const middle = { x: (from.x + 2 * control.x + to.x) / 4, y: (from.y + 2 * control.y + to.y) / 4 };
   const hasRoom = own !== undefined && Math.abs(goal.x - start.x) > w + 44;
   const label = hasRoom ? rect(middle.x - w / 2, middle.y - 9, w, 18) : null;

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { place } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import { pictureOf } from '../subjects/picture.ts';
 
 /** Shows each bank account's balance below its key's position, and the sum of the balances. */
-export function Ledger({
+export function AccountBalances({
   box,
   frame,
   state: { subjectRecords: records },
@@ -24,7 +24,7 @@ export function Ledger({
   const w = Math.min(150, ...xs.slice(1).map((x, i) => x - (xs[i] ?? 0)));
   const most = Math.max(1, ...accounts.map(({ balance }) => balance));
   return (
-    <div className="txn-ledger" style={place(box)} data-narrow={w < 19 || undefined}>
+    <div className="txn-ledger" style={rectStyle(box)} data-narrow={w < 19 || undefined}>
       <p data-wrong={(right !== null && sum !== right) || undefined} style={{ width: layout.header.x }}>
         <small>{total}</small> <b>{sum}</b>
       </p>
@@ -35,7 +35,7 @@ export function Ledger({
             <li
               key={key}
               data-locked={pending !== null || undefined}
-              style={place(rect(axis.xOfRow(key) - w / 2, 0, w, box.h))}
+              style={rectStyle(rect(axis.xOfRow(key) - w / 2, 0, w, box.h))}
             >
               <span className="sr-only">{say.txn.ledger.spoken(accountNumber(key), balance)}</span>
               <b aria-hidden="true" className="num">

@@ -1,18 +1,18 @@
 import { centre, clamp, rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { TxnScene } from '../stage/scene.ts';
-import { place, Spot } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { say } from '../strings/index.ts';
-import { titleOfDrawn } from '../subjects/transactions.ts';
-import { Glyph } from './glyph.tsx';
+import { titleOfDrawnTxn } from '../subjects/transactions.ts';
+import { LockIcon } from './glyph.tsx';
 import { layoutLocks } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import { layoutPills } from './layout-pills.ts';
 import type { TxnPill } from './layout-pills.ts';
 import { layoutWaits } from './layout-waits.ts';
 import type { WaitArrow } from './layout-waits.ts';
-import { prewrittenIn, rowName } from './words.ts';
+import { countPrewritten, rowName } from './words.ts';
 
 /** A transaction with more locks than this gets a connecting line only to its primary lock. */
 const THREADS_MAX = 4;
@@ -42,19 +42,19 @@ export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnS
         />
       ))}
       {pills.map(({ txn, box, words, spoken }) => (
-        <Spot
+        <StageButton
           key={txn.startTs}
           target={refTo.txn(txn)}
           name={say.txn.spoken(spoken)}
           description={words === spoken ? undefined : spoken}
           className={`txn-pill txn-${txn.colour}`}
-          state={prewrittenIn(txn.leaderLocks) > 0 ? 'solid' : 'hollow'}
+          state={countPrewritten(txn.leaderLocks) > 0 ? 'solid' : 'hollow'}
           isLit={lit.has(refTo.txn(txn))}
           hasActions={txn.name !== null}
           box={box}
         >
           {words}
-        </Spot>
+        </StageButton>
       ))}
     </>
   );
@@ -66,7 +66,7 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
   const name = words.spoken(
     words.kinds[row.kind],
     rows,
-    say.txn.quoted(titleOfDrawn(txn)),
+    say.txn.quoted(titleOfDrawnTxn(txn)),
     row.store,
     isPrimary,
   );
@@ -80,27 +80,27 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
   return (
     <>
       {bar !== null && (
-        <Spot
+        <StageButton
           {...spot}
           className={`txn-bar txn-${txn.colour}`}
           box={rect(bar[0], y - 0.55 * radius, Math.max(4, bar[1] - bar[0]), 1.1 * radius)}
         />
       )}
       {x !== null && (
-        <Spot
+        <StageButton
           {...spot}
           className={`txn-lock txn-${txn.colour}`}
           box={rect(x - radius, y - radius, 2 * radius, 2 * radius)}
         >
-          <Glyph kind={row.kind} isPrimary={isPrimary} />
-        </Spot>
+          <LockIcon kind={row.kind} isPrimary={isPrimary} />
+        </StageButton>
       )}
       {label !== null && (
         <span
           aria-hidden="true"
           className="txn-row-name"
           data-on-leader={isOnLeader || undefined}
-          style={place(rect(label.x, y - 8, label.w, 16))}
+          style={rectStyle(rect(label.x, y - 8, label.w, 16))}
         >
           {label.words}
         </span>

@@ -9,6 +9,6 @@ export const BODY =
   'M-4-1.5h8a1.2 1.2 0 0 1 1.2 1.2v4.8a1.2 1.2 0 0 1-1.2 1.2h-8a1.2 1.2 0 0 1-1.2-1.2v-4.8a1.2 1.2 0 0 1 1.2-1.2z';
 
 /** Returns the colour for a transaction's colour index. `transactions.css` has the same colours, as `.txn-0` to `.txn-3`. */
-export function inkOf(colour: number, { accent, warn, s4, s2 }: Palette): string {
+export function txnColour(colour: number, { accent, warn, s4, s2 }: Palette): string {
   return [accent, warn, s4, s2][colour] ?? accent;
 }

@@ -2,21 +2,21 @@ import type { LockRow } from '../../model/txn.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { dot, stroke, widthOf, write } from '../base/pen.ts';
-import type { Lettering } from '../base/pen.ts';
+import { drawDot, stroke, widthOf, drawText } from '../base/pen.ts';
+import type { TextStyle } from '../base/pen.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
-import { titleOfDrawn } from '../subjects/transactions.ts';
+import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import { ageOf } from '../tide/paint-tide.ts';
-import type { Water } from '../tide/paint-tide.ts';
+import type { ResolvedTsColumn } from '../tide/paint-tide.ts';
 import { xInColumn } from './layout-locks.ts';
-import { BODY, inkOf, SHACKLE } from './padlock.ts';
-import { prewrittenIn } from './words.ts';
+import { BODY, txnColour, SHACKLE } from './padlock.ts';
+import { countPrewritten } from './words.ts';
 
 interface Tide {
   readonly box: Rect;
-  readonly waters: readonly Water[];
+  readonly waters: readonly ResolvedTsColumn[];
   readonly yOf: (us: number) => number;
   readonly checkpointY: number | null;
   readonly radius: number;
@@ -26,17 +26,17 @@ interface Tide {
 
 interface Lying extends Point {
   readonly row: LockRow;
-  readonly water: Water;
+  readonly water: ResolvedTsColumn;
 }
 
 /**
  * Paints prewritten locks and their transactions' names on the resolved-ts view (tide). A lock is drawn at its start ts, or at the resolved
  * ts if that is newer.
  */
-export function paintHeld(
+export function paintLocksOnTide(
   context: PaintContext,
   box: Rect,
-  waters: readonly Water[],
+  waters: readonly ResolvedTsColumn[],
   depthUs: number,
   checkpointY: number | null,
 ): void {
@@ -53,7 +53,7 @@ export function paintHeld(
   }
 }
 
-function waterOf({ region }: LockRow, { waters }: Tide): Water | undefined {
+function waterOf({ region }: LockRow, { waters }: Tide): ResolvedTsColumn | undefined {
   return waters.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
 }
 
@@ -74,7 +74,7 @@ function paintLocks(
   { radius, taken }: Tide,
 ): void {
   const { ctx, colours, axis } = context;
-  const colour = inkOf(txn.colour, colours);
+  const colour = txnColour(txn.colour, colours);
   if (locks.every(({ row }) => row.count === 1))
     stroke(
       context,
@@ -88,7 +88,7 @@ function paintLocks(
       ctx.fillStyle = colour;
       ctx.fill();
     }
-    dot(context, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
+    drawDot(context, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
     ctx.save();
     ctx.translate(x, y);
     ctx.scale(radius / 12, radius / 12);
@@ -105,7 +105,7 @@ function writeFree(
   context: PaintContext,
   tide: Tide,
   choices: readonly string[],
-  lettering: Lettering,
+  lettering: TextStyle,
   placesFor: (w: number) => readonly Point[],
 ): boolean {
   const { box, taken } = tide;
@@ -122,7 +122,7 @@ function writeFree(
       );
     if (free === undefined) continue;
     taken.push(free);
-    write(context, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
+    drawText(context, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
     return true;
   }
   return false;
@@ -134,8 +134,8 @@ function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Ly
   if (own[0] !== row) return;
   const { colours, now, unit, layout } = context;
   const words = say.txn.tide;
-  const colour = inkOf(txn.colour, colours);
-  const owner = say.txn.quoted(titleOfDrawn(txn));
+  const colour = txnColour(txn.colour, colours);
+  const owner = say.txn.quoted(titleOfDrawnTxn(txn));
   const { column } = water;
   const middle = column.x + column.w / 2;
   const lineH = Math.max(15, 22 * unit);
@@ -153,7 +153,7 @@ function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Ly
       writeFree(
         context,
         tide,
-        [words.by(prewrittenIn(own), owner), words.byShort(owner)],
+        [words.by(countPrewritten(own), owner), words.byShort(owner)],
         small,
         within(top + lineH + 1),
       )
@@ -180,10 +180,10 @@ function besides({ x, y }: Point, w: number, { radius }: Tide): Point[] {
 
 function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[], tide: Tide): void {
   const { colours } = context;
-  const owner = say.txn.quoted(titleOfDrawn(txn));
+  const owner = say.txn.quoted(titleOfDrawnTxn(txn));
   const xs = locks.map(({ x }) => x);
   const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
-  const lettering = { colour: inkOf(txn.colour, colours), weight: 600, halo: colours.paper };
+  const lettering = { colour: txnColour(txn.colour, colours), weight: 600, halo: colours.paper };
   writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
     ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
     ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
@@ -215,5 +215,5 @@ function namePassed(
   )
     return;
   tide.taken.push(box);
-  for (const [i, line] of lines.entries()) write(context, line, box.x + w / 2, y + 17 * i, lettering);
+  for (const [i, line] of lines.entries()) drawText(context, line, box.x + w / 2, y + 17 * i, lettering);
 }

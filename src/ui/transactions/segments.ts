@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnLife, TxnStep, TxnStepKind } from '../../model/txn-life.ts';
+import type { TxnTimeline, TxnStep, TxnStepKind } from '../../model/txn-life.ts';
 import type { OpenTxn, TxnPhase } from '../../model/txn.ts';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
@@ -10,7 +10,7 @@ const STEPS_MAX = 6;
 type Kind = TxnStepKind | 'one-phase' | 'commit' | 'tide' | 'sink';
 
 /** One step of a transaction, as the strip of steps shows it. */
-export interface Segment {
+export interface TxnSegment {
   readonly is: Kind;
   readonly name: string;
   readonly where: string;
@@ -36,7 +36,7 @@ const STEP_OF_PHASE: Readonly<Record<TxnPhase, TxnStepKind>> = {
   cleanup: 'rollback',
 };
 
-function segment(is: Kind, from: SimTime | null, to: SimTime | null): Segment {
+function segment(is: Kind, from: SimTime | null, to: SimTime | null): TxnSegment {
   const [name = '', where = ''] = say.txn.strip.steps[is];
   return { is, name, where, from, to };
 }
@@ -45,7 +45,7 @@ function segment(is: Kind, from: SimTime | null, to: SimTime | null): Segment {
  * Returns the steps of a transaction that the application waits for: those finished, the current one, and the prewrite if it is still to
  * come.
  */
-export function segmentsBefore(life: TxnLife, open: OpenTxn | undefined): Segment[] {
+export function segmentsUntilReply(life: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
   const { steps, end, waits } = life;
   const done = steps.map((step) => ofStep(step, life));
   const extra = done.length - STEPS_MAX;
@@ -68,7 +68,7 @@ export function segmentsBefore(life: TxnLife, open: OpenTxn | undefined): Segmen
   return [...shown, segment(running, from, null), ...(isLast ? [] : [segment('prewrite', null, null)])];
 }
 
-function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnLife): Segment {
+function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnTimeline): TxnSegment {
   const words = say.txn.strip;
   const isOnePhase = is === 'prewrite' && end?.is === 'committed' && end.protocol === 'onePc';
   const plain = segment(isOnePhase ? 'one-phase' : is, from, to);
@@ -83,10 +83,10 @@ function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnLife): Segment {
  * Returns the steps after a commit, for which the application does not wait: committing the remaining locks, the resolved ts passing, and
  * the sink's write.
  */
-export function segmentsAfter(
-  { end, hold, passedAt, copies, rows }: TxnLife,
+export function segmentsAfterCommit(
+  { end, hold, passedAt, copies, rows }: TxnTimeline,
   changefeeds: number,
-): Segment[] {
+): TxnSegment[] {
   if (end !== null && (end.is === 'aborted' || rows === 0)) return [];
   const done = copies.flatMap(({ doneAt }) => doneAt ?? []);
   const isOnePhase = end?.is === 'committed' && hold === null;

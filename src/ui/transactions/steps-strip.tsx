@@ -1,17 +1,17 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnCopy, TxnLife } from '../../model/txn-life.ts';
+import type { TxnReplication, TxnTimeline } from '../../model/txn-life.ts';
 import { firstTrue } from '../base/first-true.ts';
 import type { RowProps } from '../stage/spot.tsx';
 import { usePage } from '../state/context.ts';
 import { databasesOf } from '../state/txn-strip.ts';
-import { brief, shortTs } from '../strings/format.ts';
+import { briefDuration, shortTs } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
-import { segmentsAfter, segmentsBefore } from './segments.ts';
-import type { Segment } from './segments.ts';
+import { segmentsAfterCommit, segmentsUntilReply } from './segments.ts';
+import type { TxnSegment } from './segments.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
 /** Shows a transaction's mode, commit protocol, start ts and commit ts. */
-export function Facts({ life: { mode, end, startTs, commitTs } }: { life: TxnLife }) {
+export function TxnSummary({ life: { mode, end, startTs, commitTs } }: { life: TxnTimeline }) {
   const words = say.txn;
   const protocol = end?.is === 'committed' ? end.protocol : null;
   return (
@@ -34,14 +34,14 @@ export function StepsStrip({
   life,
   frame,
   state: { cursor },
-}: Pick<RowProps, 'frame' | 'state'> & { life: TxnLife }) {
+}: Pick<RowProps, 'frame' | 'state'> & { life: TxnTimeline }) {
   const words = say.txn.strip;
   const { end } = life;
-  const before = segmentsBefore(
+  const before = segmentsUntilReply(
     life,
     frame.transactions?.open.find(({ startTs }) => startTs === life.startTs),
   );
-  const after = segmentsAfter(life, frame.changefeeds.length);
+  const after = segmentsAfterCommit(life, frame.changefeeds.length);
   const last = after.at(-1);
   const hasEnded = end !== null && end.is !== 'unknown';
   return (
@@ -49,7 +49,7 @@ export function StepsStrip({
       <div className="txn-group" data-side="before">
         <p>
           {hasEnded ? words.waited : words.waits}{' '}
-          <b>{brief(Math.max(0, (hasEnded ? end.at : cursor) - life.from))}</b>
+          <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - life.from))}</b>
         </p>
         <Segments segments={before} now={cursor} />
       </div>
@@ -64,7 +64,7 @@ export function StepsStrip({
                 words.toCome
               ) : (
                 <>
-                  {words.after} <b>{brief((last.to ?? cursor) - end.at)}</b>
+                  {words.after} <b>{briefDuration((last.to ?? cursor) - end.at)}</b>
                 </>
               )}
             </p>
@@ -77,9 +77,9 @@ export function StepsStrip({
   );
 }
 
-function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTime }) {
+function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: SimTime }) {
   const { controller } = usePage();
-  const usOf = ({ from, to }: Segment) => (from === null ? 0 : Math.max(0, (to ?? now) - from));
+  const usOf = ({ from, to }: TxnSegment) => (from === null ? 0 : Math.max(0, (to ?? now) - from));
   const totalUs = Math.max(
     1,
     segments.reduce((sum, each) => sum + usOf(each), 0),
@@ -104,7 +104,7 @@ function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTim
                 void controller.seek(to ?? from ?? now);
               }}
             >
-              <i>{(to !== null || usOf(each) > 0) && brief(usOf(each))}</i> <b>{name}</b>{' '}
+              <i>{(to !== null || usOf(each) > 0) && briefDuration(usOf(each))}</i> <b>{name}</b>{' '}
               <small>{where}</small>
             </button>
           </li>
@@ -115,9 +115,13 @@ function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTim
 }
 
 /** For each target database, shows a tile for each downstream transaction that carried some of this transaction's rows. */
-export function Pieces({ life: { copies, rows }, frame }: Pick<RowProps, 'frame'> & { life: TxnLife }) {
+export function DownstreamTxnTiles({
+  life: { copies, rows },
+  frame,
+}: Pick<RowProps, 'frame'> & { life: TxnTimeline }) {
   return databasesOf(frame, rows).map(({ changefeed, process }) => {
-    const pieces: TxnCopy['pieces'] = copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];
+    const pieces: TxnReplication['pieces'] =
+      copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];
     const seen = Math.min(
       rows,
       pieces.reduce((sum, piece) => sum + piece.rows, 0),

@@ -1,17 +1,17 @@
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { isTxn } from '../../model/txn-life.ts';
-import type { TxnLife } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
+import type { TxnTimeline } from '../../model/txn-life.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { TxnScene } from '../stage/scene.ts';
-import { place, Spot } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
-import { fitting, widthOfWords } from './words.ts';
+import { firstFittingText, txnLabelWidth } from './words.ts';
 
 const ROWS_MAX = 4;
 const HEARTBEATS_MAX = 60;
@@ -34,7 +34,7 @@ export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: 
     state: { cursor: now },
   } = props;
   const named = txns.lives.filter(({ name }) => name !== null);
-  const rank = (life: TxnLife) => Number(isTxn(life, txns.followed)) * 2 + Number(life.end === null);
+  const rank = (life: TxnTimeline) => Number(txnHasId(life, txns.followed)) * 2 + Number(life.end === null);
   const kept = named.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
   const lives = named.filter((life) => kept.includes(life));
   if (lives.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
@@ -54,7 +54,7 @@ export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: 
     (_, i) => (first + i) * stepUs,
   );
   const rowH = Math.min(62, (box.h - AXIS_PX - 6) / lives.length);
-  const tickAt = (at: SimTime) => place(rect(xOf(at), 8, 0, box.h - AXIS_PX - 8));
+  const tickAt = (at: SimTime) => rectStyle(rect(xOf(at), 8, 0, box.h - AXIS_PX - 8));
   return (
     <>
       {ticks.map((at) => (
@@ -82,12 +82,12 @@ export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: 
   );
 }
 
-function copiedAt({ copies }: TxnLife): SimTime | null {
+function copiedAt({ copies }: TxnTimeline): SimTime | null {
   const done = copies.flatMap(({ doneAt }) => doneAt ?? []);
   return done.length > 0 && done.length === copies.length ? Math.max(...done) : null;
 }
 
-function lastMomentOf(life: TxnLife, now: SimTime): SimTime {
+function lastMomentOf(life: TxnTimeline, now: SimTime): SimTime {
   const { end, hold, passedAt } = life;
   if (end === null) return now;
   return Math.min(
@@ -96,7 +96,7 @@ function lastMomentOf(life: TxnLife, now: SimTime): SimTime {
   );
 }
 
-function phasesOf(life: TxnLife, all: readonly TxnLife[], now: SimTime): Phase[] {
+function phasesOf(life: TxnTimeline, all: readonly TxnTimeline[], now: SimTime): Phase[] {
   const words = say.txn.line;
   const { firstLockAt, hold, end, waits, rows } = life;
   const phases: Phase[] = [];
@@ -139,7 +139,7 @@ function phasesOf(life: TxnLife, all: readonly TxnLife[], now: SimTime): Phase[]
 }
 
 /** Returns alternative labels for how a transaction ended, from the longest to the shortest; empty while it is open. */
-function endWords({ end }: TxnLife): string[] {
+function endWords({ end }: TxnTimeline): string[] {
   if (end === null) return [];
   const sign = { committed: '✓', aborted: '✕', unknown: '?' }[end.is];
   const error =
@@ -153,7 +153,7 @@ function endWords({ end }: TxnLife): string[] {
  * Returns the time by which a phase's label must end. Waits and lost locks are drawn over the locking phase's bar, and would cover the
  * label.
  */
-function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnLife): SimTime {
+function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnTimeline): SimTime {
   const covers = [
     ...waits
       .map((wait) => ({ at: Math.max(from, wait.from), until: wait.to ?? to }))
@@ -172,7 +172,7 @@ function Row({
   layout,
   frame,
   state: { cursor: now },
-}: RowProps & { txns: TxnScene; life: TxnLife; box: Rect; left: number; xOf: (at: SimTime) => number }) {
+}: RowProps & { txns: TxnScene; life: TxnTimeline; box: Rect; left: number; xOf: (at: SimTime) => number }) {
   const { unit, isCompact } = layout;
   const words = say.txn.line;
   const isTall = box.h >= 50;
@@ -192,7 +192,7 @@ function Row({
   const isAhead = life.end === null && life.hold !== null && !isCompact;
   return (
     <>
-      <Spot
+      <StageButton
         target={refTo.txn(life)}
         name={say.txn.spoken(say.txn.state.of(titleOfTxn(life), told))}
         className={`txn-name ${colour}`}
@@ -202,14 +202,14 @@ function Row({
       >
         <b className="truncate">{titleOfTxn(life)}</b>{' '}
         {(isTall || !isCompact) && <small>{say.txn.rows(rows)}</small>}
-      </Spot>
+      </StageButton>
       <div aria-hidden="true" className={`txn-phases ${colour}`}>
         {phases.map((phase) => {
           const { is, from, to, words: choices } = phase;
           const bar = rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH);
           return (
-            <span key={`${is} ${from}`} data-phase={is} title={choices[0]} style={place(bar)}>
-              {fitting(choices, xOf(clearUntil(phase, life)) - bar.x - 12, unit)}
+            <span key={`${is} ${from}`} data-phase={is} title={choices[0]} style={rectStyle(bar)}>
+              {firstFittingText(choices, xOf(clearUntil(phase, life)) - bar.x - 12, unit)}
             </span>
           );
         })}
@@ -218,7 +218,7 @@ function Row({
         ))}
         {isTall &&
           heartbeat !== undefined &&
-          xOf(heartbeat) - left > widthOfWords(words.heartbeats, unit) - 8 &&
+          xOf(heartbeat) - left > txnLabelWidth(words.heartbeats, unit) - 8 &&
           life === txns.lives.find(({ heartbeats }) => heartbeats.length > 0) && (
             <small style={{ left: xOf(heartbeat) - 6, top: y + barH, translate: '-100%' }}>
               {words.heartbeats}
@@ -240,12 +240,12 @@ function Row({
             {right - xOf(at) > 80 && <span>{words.lost}</span>}
           </b>
         ))}
-        <p style={place(rect(right, y, box.w - right, barH))} data-end={life.end?.is}>
+        <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={life.end?.is}>
           {isAhead
             ? words.ahead
                 .slice(0, frame.changefeeds.length > 0 ? 3 : 1)
                 .map((name) => <em key={name}>{name}</em>)
-            : fitting(ending, box.w - right, unit)}
+            : firstFittingText(ending, box.w - right, unit)}
         </p>
       </div>
     </>

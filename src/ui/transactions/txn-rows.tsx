@@ -1,20 +1,20 @@
 import { X } from 'lucide-react';
-import { isTxn } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-life.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { Scene, TxnScene } from '../stage/scene.ts';
-import { place, Spot } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { usePage } from '../state/context.ts';
 import { txnStripOf } from '../state/txn-strip.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
-import { CarriedRows } from './carried-rows.tsx';
+import { RowsInCaptures } from './carried-rows.tsx';
 import { LockLegend } from './glyph.tsx';
-import { Ledger } from './ledger.tsx';
+import { AccountBalances } from './ledger.tsx';
 import { LockMarks } from './lock-marks.tsx';
-import { Facts, Pieces, StepsStrip } from './steps-strip.tsx';
+import { TxnSummary, DownstreamTxnTiles, StepsStrip } from './steps-strip.tsx';
 import { TimeLine } from './time-line.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
@@ -33,11 +33,11 @@ export function TxnRows({ txns, ...rows }: RowProps) {
   return (
     <>
       <LockMarks {...props} />
-      <CarriedRows {...props} />
-      {ledger !== null && <Ledger {...props} box={ledger} />}
+      <RowsInCaptures {...props} />
+      {ledger !== null && <AccountBalances {...props} box={ledger} />}
       {txnStrip !== null && <Strip {...props} box={txnStrip} />}
       {isLow && lag !== null && (
-        <div className="stage-below" style={place({ ...lag, y: lag.y + lag.h + 6, h: LEGEND_PX })}>
+        <div className="stage-below" style={rectStyle({ ...lag, y: lag.y + lag.h + 6, h: LEGEND_PX })}>
           <LockLegend isShort />
         </div>
       )}
@@ -47,7 +47,7 @@ export function TxnRows({ txns, ...rows }: RowProps) {
 }
 
 /** Returns the legend of the lock icons, or null if no lock is or will be drawn. */
-export function legendFor({ layout, txns }: Scene) {
+export function lockLegendFor({ layout, txns }: Scene) {
   return layout.hasLocks || txns?.drawn.length !== 0 ? <LockLegend /> : null;
 }
 
@@ -57,7 +57,7 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
   const strip = txnStripOf(state);
   const words = say.txn.strip;
   return (
-    <fieldset className="txn-strip" aria-label={words.title} data-strip={strip?.is} style={place(box)}>
+    <fieldset className="txn-strip" aria-label={words.title} data-strip={strip?.is} style={rectStyle(box)}>
       {strip?.is === 'steps' ? (
         <Followed {...props} id={strip.txn} />
       ) : (
@@ -82,7 +82,7 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
 function Followed({ id, ...props }: Props & { id: string }) {
   const { txns, layout, state } = props;
   const words = say.txn.strip;
-  const life = txns.lives.find((each) => isTxn(each, id));
+  const life = txns.lives.find((each) => txnHasId(each, id));
   const title = life === undefined ? id : titleOfTxn(life);
   const isPlanned = state.commands.some(
     (each) => each.do === 'txnBegin' && each.txn === id && each.at >= state.cursor,
@@ -94,7 +94,7 @@ function Followed({ id, ...props }: Props & { id: string }) {
       style={{ gridTemplateColumns: layout.isCompact ? undefined : `${sideW}px minmax(0, 1fr)` }}
     >
       <div className="txn-facts">
-        <Spot
+        <StageButton
           target={refTo.txn(life ?? { name: id, startTs: 0 })}
           name={words.following(say.txn.quoted(title))}
           className="txn-title"
@@ -102,15 +102,15 @@ function Followed({ id, ...props }: Props & { id: string }) {
           box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
         >
           {life?.name === null ? sentenceCase(title) : words.following(say.txn.quoted(title))}
-        </Spot>
-        {life !== undefined && <Facts life={life} />}
+        </StageButton>
+        {life !== undefined && <TxnSummary life={life} />}
       </div>
       {life === undefined ? (
         <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
       ) : (
         <>
           <StepsStrip {...props} life={life} />
-          <Pieces {...props} life={life} />
+          <DownstreamTxnTiles {...props} life={life} />
         </>
       )}
     </div>

@@ -17,29 +17,29 @@ export function rowName(key: string): string {
     : shortKey(key);
 }
 
-export function prewrittenIn(locks: readonly LockRow[]): number {
+export function countPrewritten(locks: readonly LockRow[]): number {
   return locks.reduce((sum, { kind, count }) => sum + (kind === 'prewritten' ? count : 0), 0);
 }
 
 /** Returns the width of bold text at the font size `--txn-words`, plus a little padding on both sides. */
-export function widthOfWords(words: string, unit: number): number {
+export function txnLabelWidth(words: string, unit: number): number {
   return textWidth(words, labelFont(12.5, unit, 600)) + 4;
 }
 
 /** Returns the first of the texts in `choices` that fits in `room` pixels; '' if none does. */
-export function fitting(choices: readonly string[], room: number, unit: number): string {
-  return choices.find((words) => widthOfWords(words, unit) <= room) ?? '';
+export function firstFittingText(choices: readonly string[], room: number, unit: number): string {
+  return choices.find((words) => txnLabelWidth(words, unit) <= room) ?? '';
 }
 
 /** Describes what a transaction is doing now, for its label (pill) in the client's row. */
-export function stateWords({ open, life, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
+export function txnStateText({ open, life, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
   const words = say.txn.state;
   if (wait !== undefined) return wait.isDeadlock ? words.deadlock : words.waits(rowName(wait.key));
   if (open === undefined) {
     if (leaderLocks.length > 0) return words.gone;
     return life?.end?.is === 'aborted' ? say.txn.strip.ends.aborted : words.committed;
   }
-  const [locks, isLarge] = [prewrittenIn(leaderLocks), open.keys > FEW_ROWS];
+  const [locks, isLarge] = [countPrewritten(leaderLocks), open.keys > FEW_ROWS];
   const byPhase: Readonly<Record<TxnPhase, string>> = {
     'start-ts': words.begins,
     idle: words.idle(now - open.since),

@@ -1,6 +1,6 @@
-import { WHY } from '../../scenario/link/viewpoint.ts';
-import { openHunt, showBroken } from '../state/navigate.ts';
-import { isBroken, ruleFor, ruleToReturnTo } from '../state/rules.ts';
+import { WHY_IT_BROKE } from '../../scenario/link/viewpoint.ts';
+import { openHunt, showBrokenRule } from '../state/navigate.ts';
+import { isBroken, ruleToExplain, ruleToReturnTo } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -8,10 +8,10 @@ import { say } from '../strings/index.ts';
  * Buttons for a story about a rule: run it again without the rule, or hunt for another run. They become the main action once the script is
  * over. A broken run always offers to explain why, and a run opened from such an explanation offers the way back.
  */
-export function BreakOffer({ isWanted }: { isWanted: boolean }) {
+export function BreakRuleButtons({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();
   const { rule, isOver, isBack, hasBroken } = useUi((state) => ({
-    rule: ruleFor(state),
+    rule: ruleToExplain(state),
     isBack: ruleToReturnTo(state) !== null,
     hasBroken: isBroken(state),
     isOver: state.shown?.run !== 'running' || !state.commands.some(({ at }) => at > state.shownAt),
@@ -20,7 +20,7 @@ export function BreakOffer({ isWanted }: { isWanted: boolean }) {
   const words = hasBroken ? say.breaking.why : say.breaking.offer;
   return (
     <>
-      {!isBack && !hasBroken && rule !== WHY && (
+      {!isBack && !hasBroken && rule !== WHY_IT_BROKE && (
         <button
           type="button"
           className="btn"
@@ -36,7 +36,7 @@ export function BreakOffer({ isWanted }: { isWanted: boolean }) {
         className={isOver || isBack || hasBroken ? 'btn btn-ink' : 'btn'}
         title="B"
         data-break-offer=""
-        onClick={() => showBroken(store, rule)}
+        onClick={() => showBrokenRule(store, rule)}
       >
         {isBack ? say.breaking.backToWhy : words}
       </button>

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
-import { showAnswer } from '../state/show-answer.ts';
+import { showClickEffect } from '../state/show-answer.ts';
 import type { Flag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';
@@ -69,7 +69,7 @@ export function FlagButton({ flag, x, width, isStop, onFocus, horizonUs, moment 
     pointercancel: cancel,
     click: () => {
       if (!dragged.current)
-        void (command === null ? controller.seek(flag.at) : showAnswer(controller, command));
+        void (command === null ? controller.seek(flag.at) : showClickEffect(controller, command));
     },
     dblclick: () => {
       if (command !== null) edit(command);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Flag } from '../state/timeline-flags.ts';
-import { horizonOf, layoutStripFlags, momentAt, placeOf, stripAxis } from './layout-strip.ts';
+import { stripEndTimeOf, layoutStripFlags, momentAt, stripXOf, stripAxis } from './layout-strip.ts';
 
 const axis = stripAxis(441, 10_000_000);
 const flag = (at: number, words: string): Flag => ({
@@ -14,16 +14,16 @@ const flag = (at: number, words: string): Flag => ({
 const measure = (words: string) => 6 * words.length;
 
 test('a moment and its place lead to each other, and stop at the ends', () => {
-  expect(momentAt(axis, placeOf(axis, 2_500_000))).toBe(2_500_000);
-  expect(placeOf(axis, 99_000_000)).toBe(axis.track.x + axis.track.w);
+  expect(momentAt(axis, stripXOf(axis, 2_500_000))).toBe(2_500_000);
+  expect(stripXOf(axis, 99_000_000)).toBe(axis.track.x + axis.track.w);
   expect([momentAt(axis, -50), momentAt(axis, 9_999)]).toEqual([0, 10_000_000]);
 });
 
 test('the strip ends a little after the last command or the newest moment, and not after the run', () => {
   const run = { untilUs: 120_000_000, newest: 2_000_000, commands: [{ at: 7_000_000 }] };
-  expect(horizonOf(run)).toBe(10_000_000);
-  expect(horizonOf({ ...run, newest: 22_000_000 })).toBe(30_000_000);
-  expect(horizonOf({ ...run, newest: 119_000_000 })).toBe(120_000_000);
+  expect(stripEndTimeOf(run)).toBe(10_000_000);
+  expect(stripEndTimeOf({ ...run, newest: 22_000_000 })).toBe(30_000_000);
+  expect(stripEndTimeOf({ ...run, newest: 119_000_000 })).toBe(120_000_000);
 });
 
 test('a label with no room on its right stands on the left, and one with no room at all is left out', () => {

@@ -11,7 +11,7 @@ export const LABEL_Y = 13;
 const NAME_W = 34;
 const EDGE = 7;
 /** The width reserved for the time label at the timeline strip's right end. */
-export const END_W = 44;
+export const END_LABEL_WIDTH = 44;
 const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600].map(
   (seconds) => seconds * US_PER_S,
 );
@@ -38,7 +38,7 @@ export function stripAxis(width: number, horizonUs: SimTime): StripAxis {
  * Returns the time at the timeline strip's right end, a little after the last command or the newest moment. It grows in steps, so that the
  * strip rarely rescales.
  */
-export function horizonOf(run: {
+export function stripEndTimeOf(run: {
   readonly untilUs: SimTime;
   readonly newest: SimTime;
   readonly commands: readonly { readonly at: SimTime }[];
@@ -48,7 +48,7 @@ export function horizonOf(run: {
 }
 
 /** Returns the x of a time on the strip, clamped to the track. */
-export function placeOf({ track, horizonUs }: StripAxis, at: SimTime): number {
+export function stripXOf({ track, horizonUs }: StripAxis, at: SimTime): number {
   return track.x + clamp(at / Math.max(1, horizonUs), 0, 1) * track.w;
 }
 
@@ -66,11 +66,11 @@ export function layoutStripFlags(
   measure: (words: string) => number,
 ): readonly StripFlag[] {
   const { track } = axis;
-  const placed = flags.map((flag) => ({ flag, x: placeOf(axis, flag.at), labelX: null as number | null }));
+  const placed = flags.map((flag) => ({ flag, x: stripXOf(axis, flag.at), labelX: null as number | null }));
   const taken = placed.map(({ x }) => ({ left: x - 2, right: x + 7 }));
   const isFree = (left: number, right: number) =>
     left >= 0 &&
-    right <= track.x + track.w - END_W &&
+    right <= track.x + track.w - END_LABEL_WIDTH &&
     taken.every((other) => right <= other.left || left >= other.right);
   // Place the labels of later flags first: what was just done must be readable.
   for (const each of placed.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {

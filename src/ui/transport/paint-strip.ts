@@ -8,7 +8,7 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import { END_W, LABEL_Y, placeOf } from './layout-strip.ts';
+import { END_LABEL_WIDTH, LABEL_Y, stripXOf } from './layout-strip.ts';
 import type { StripAxis, StripFlag } from './layout-strip.ts';
 
 export const FLAG_FONT = { px: 11, weight: 500 };
@@ -35,17 +35,17 @@ export function paintTrack(
     ctx.fill();
   };
   fill(track.x + track.w, colours.hairline);
-  fill(placeOf(axis, newest), colours.shallow);
+  fill(stripXOf(axis, newest), colours.shallow);
   if (window !== null) {
-    fill(placeOf(axis, cursor), colours.water);
-    const from = placeOf(axis, window.from);
+    fill(stripXOf(axis, cursor), colours.water);
+    const from = stripXOf(axis, window.from);
     ctx.strokeStyle = colours.ink3;
     ctx.globalAlpha = 0.55;
-    strokeRound(ctx, rect(from - 2, track.y - 4, placeOf(axis, window.to) - from + 4, track.h + 8), 5);
+    strokeRound(ctx, rect(from - 2, track.y - 4, stripXOf(axis, window.to) - from + 4, track.h + 8), 5);
     ctx.globalAlpha = 1;
   }
   ctx.beginPath();
-  ctx.arc(placeOf(axis, cursor), track.y + track.h / 2, 6, 0, 2 * Math.PI);
+  ctx.arc(stripXOf(axis, cursor), track.y + track.h / 2, 6, 0, 2 * Math.PI);
   ctx.fillStyle = window === null ? colours.panel : colours.ink;
   ctx.strokeStyle = window === null ? colours.ink : colours.panel;
   ctx.lineWidth = 1.5;
@@ -60,7 +60,7 @@ export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFla
   ctx.fillStyle = colours.ink3;
   ctx.font = cssFont({ px: 11, mono: true });
   ctx.textAlign = 'right';
-  if (flags.every(({ x }) => x < track.x + track.w - END_W))
+  if (flags.every(({ x }) => x < track.x + track.w - END_LABEL_WIDTH))
     ctx.fillText(seconds(horizonUs), track.x + track.w, LABEL_Y);
   ctx.textAlign = 'left';
   ctx.font = cssFont(FLAG_FONT);

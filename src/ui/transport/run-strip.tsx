@@ -2,17 +2,17 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import type { MarkRow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { openEndOf } from '../../scenario/document/continuation.ts';
+import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
 import { windowOf } from '../state/chart-window.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
-import { Layer, useSize } from '../widgets/layer.tsx';
+import { CanvasLayer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 import { FlagButton } from './flag-button.tsx';
-import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
+import { stripEndTimeOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
 import type { StripTimes } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
@@ -25,7 +25,7 @@ function runOf(state: UiState) {
   const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
   return {
-    untilUs: openEndOf(opening.scenario),
+    untilUs: interactiveEndOf(opening.scenario),
     newest: Math.max(opening.to, pendingSeek?.to ?? 0),
     commands: opening.scenario.commands,
     marks: NO_MARKS,
@@ -63,7 +63,7 @@ export function RunStrip() {
   const { grownUs, marks, commands, draft, isReady } = useUi((state) => {
     const run = runOf(state);
     return {
-      grownUs: horizonOf(run),
+      grownUs: stripEndTimeOf(run),
       marks: run.marks,
       commands: run.commands,
       draft: state.draft,
@@ -93,8 +93,8 @@ export function RunStrip() {
   const places = flags.flatMap(({ flag }) => flag.command ?? []).sort((a, b) => a - b);
   return (
     <div ref={pane} className="run-strip relative min-w-0" style={{ height: STRIP_H }} data-view="timeline">
-      <Layer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
-      <Layer size={size} paint={paintMoving} depends={moving} className="absolute inset-0" />
+      <CanvasLayer size={size} paint={paintStill} depends={still} className="absolute inset-0" />
+      <CanvasLayer size={size} paint={paintMoving} depends={moving} className="absolute inset-0" />
       {isReady && <Slider layout={axis} onHold={hold} />}
       {isReady &&
         flags.map(({ flag, x }, index) => (

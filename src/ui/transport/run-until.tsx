@@ -3,9 +3,9 @@ import type { RunCondition } from '../../model/condition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 
-const UntilCard = late(async () => (await import('./until-card.tsx')).UntilCard);
+const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).UntilCard);
 
 /** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {

@@ -2,10 +2,10 @@ import { ChevronDown, ChevronLeft } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import { RunUntil } from './run-until.tsx';
 
-const StepList = late(async () => (await import('./step-list.tsx')).StepList);
+const StepList = lazyWithPrefetch(async () => (await import('./step-list.tsx')).StepList);
 
 /** The stepping buttons that the playback controls gain while the dock is open. */
 export function StepButtons() {

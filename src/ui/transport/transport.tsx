@@ -12,11 +12,11 @@ import type { Narrative } from '../narration/narrate.ts';
 import { rateAt } from '../narration/pace.ts';
 import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { late } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/late.ts';
 import { RunTimers } from '../widgets/run-timers.tsx';
 import { useHasOpened } from './use-has-opened.ts';
 
-const BreakOffer = late(async () => (await import('./break-offer.tsx')).BreakOffer);
+const BreakOffer = lazyWithPrefetch(async () => (await import('./break-offer.tsx')).BreakRuleButtons);
 
 const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 
@@ -92,7 +92,7 @@ interface Sentence {
 }
 
 /** A button that opens the message flow of the user's last action. */
-export function FlowOffer({ state, narrative }: Sentence) {
+export function MessageFlowButton({ state, narrative }: Sentence) {
   const { controller } = usePage();
   const hasFlow = state.episode?.isMine === true && narrative.steps.length > 0;
   if (!hasFlow || !hasDock(state) || state.tool === 'messages') return null;
@@ -104,7 +104,7 @@ export function FlowOffer({ state, narrative }: Sentence) {
 }
 
 /** Buttons for what the story's sentence describes: break its rule, skip its slow motion, replay it, or undo it. */
-export function Offers({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
+export function SentenceButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
   const hasOpened = useHasOpened();
   const { episode, frame, embed } = state;
@@ -122,7 +122,7 @@ export function Offers({ state, narrative, withFlow = true }: Sentence & { withF
             {words.compareWays}
           </button>
         )}
-      {withFlow && <FlowOffer state={state} narrative={narrative} />}
+      {withFlow && <MessageFlowButton state={state} narrative={narrative} />}
       {episode?.isMine === true && (
         <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
           {words.undo}

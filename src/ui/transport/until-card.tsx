@@ -5,13 +5,13 @@ import { regionOf } from '../base/refs.ts';
 import { LAGS } from '../../model/condition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from '../widgets/card-button.tsx';
+import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 type Kind = 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
 
 /** A popup card that asks for the condition up to which the run should play. */
-export function UntilCard({ go, ...place }: CardPlace & { go: (condition: RunCondition) => void }) {
+export function UntilCard({ go, ...place }: CardAnchorProps & { go: (condition: RunCondition) => void }) {
   return (
     <FloatingCard {...place} label={say.until.title} align="start" className="w-[300px] p-[12px]">
       <Ask go={go} />

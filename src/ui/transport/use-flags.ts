@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { withNodeNames } from '../base/cause-words.ts';
 import { withZoneNames } from '../base/zone-name.ts';
-import { stepWords } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-words.ts';
 import { useUi } from '../state/context.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
-import type { Draft, Flag } from '../state/timeline-flags.ts';
+import type { DraggedCommand, Flag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -16,7 +16,7 @@ import { useRealIds } from '../widgets/use-ids.ts';
 export function useFlags(
   marks: readonly MarkRow[],
   commands: readonly ScenarioCommand[],
-  draft: Draft | null,
+  draft: DraggedCommand | null,
 ): Flag[] {
   const withIds = useRealIds();
   const zones = useUi((state) => state.scenario?.cluster.azs);
@@ -27,9 +27,9 @@ export function useFlags(
         marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,
-        wordsOf: (command) => withZoneNames(stepWords(command, commands), { azs: zones ?? [] }),
+        wordsOf: (command) => withZoneNames(commandLabel(command, commands), { azs: zones ?? [] }),
         refusedWords: say.timeline.refused,
-      }).map((flag) => ({ ...flag, words: withStageNames(withNodeNames(withIds(flag.words))) })),
+      }).map((flag) => ({ ...flag, words: withDisplayNames(withNodeNames(withIds(flag.words))) })),
     [marks, commands, draft, withIds, zones],
   );
 }

@@ -4,14 +4,14 @@ import { expectedAnswerAt } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
-import type { Narrated, Narrative } from '../narration/narrate.ts';
+import type { NarrationInput, Narrative } from '../narration/narrate.ts';
 import { useFontLoads } from '../widgets/layer.tsx';
 
 /**
  * Returns the page's state for rendering text and DOM. The journal and the experiment change twenty times a second, so during playback they
  * are read only when the moment that React shows has changed.
  */
-export function useShown(): UiState {
+export function useShownState(): UiState {
   const { store } = usePage();
   const fontLoads = useFontLoads();
   const changes = useUi((state) => [
@@ -52,7 +52,7 @@ export function useShown(): UiState {
 }
 
 /** Adds a placeholder episode for a click that the engine has not answered yet, so that the sentence can describe the click at once. */
-function withClick(state: UiState): Narrated {
+function withClick(state: UiState): NarrationInput {
   const { clicked, cursor, episode, scenario } = state;
   const at = Math.floor(cursor);
   // A second click either joins the first click's sentence or replaces it. Only the real episodes show which, so add no placeholder.

@@ -1,16 +1,16 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import { withStageNames } from '../../model/log.ts';
+import { withDisplayNames } from '../../model/log.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';
-import type { LagRow, LagWaterfall, Stretch, Waterfall } from '../../model/waterfall.ts';
+import type { LagRow, LagWaterfall, TimeInterval, Waterfall } from '../../model/waterfall.ts';
 import { lagOf } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lagRowName, lagRowReason, lagSentence } from './lag-words.ts';
-import { rowName, rowReason, sentenceOf, totalsOf, wordsNow } from './words.ts';
+import { rowName, rowReason, latencySentence, waitTotalsOf, waterfallStrings } from './words.ts';
 import './waterfall.css';
 
 /** The inspector panel that breaks down the selected write's latency, or the selected lag, into a waterfall of steps and causes. */
@@ -22,7 +22,8 @@ export function WaterfallPanel() {
   }));
   if (waterfall === null || frame === null)
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
-  if (waterfall === 'missing') return <Panel sentence={(isLag ? wordsNow().lag : wordsNow()).missing} />;
+  if (waterfall === 'missing')
+    return <Panel sentence={(isLag ? waterfallStrings().lag : waterfallStrings()).missing} />;
   return 'request' in waterfall ? (
     <OfWrite write={waterfall} frame={frame} />
   ) : (
@@ -32,14 +33,14 @@ export function WaterfallPanel() {
 
 function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
   const { controller } = usePage();
-  const words = wordsNow();
+  const words = waterfallStrings();
   const hasStartTs = write.rows.some(({ phase }) => phase !== null && phase !== 'start-ts');
   const follow = async () => {
     await controller.followTxnOf({ request: write.request, until: write.to });
     showTool(controller, null);
   };
   return (
-    <Panel sentence={sentenceOf(write, frame)}>
+    <Panel sentence={latencySentence(write, frame)}>
       <ol aria-label={words.table}>
         {write.rows.map((row) => (
           <Row
@@ -50,12 +51,12 @@ function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
           >
             <b data-failed={row.error !== null || undefined}>{rowName(row)}</b>
             {row.count > 1 && <b> ×{row.count}</b>}
-            {row.stores.length > 0 && ` · ${withStageNames(row.stores.join(', '))}`}
+            {row.stores.length > 0 && ` · ${withDisplayNames(row.stores.join(', '))}`}
           </Row>
         ))}
       </ol>
       <footer>
-        {totalsOf(write).map(({ is, us }) => (
+        {waitTotalsOf(write).map(({ is, us }) => (
           <Total key={is} is={is} name={words.waits[is].name} us={us} />
         ))}
         <small>{words.began(write.request, formatMoment(write.at))}</small>
@@ -70,7 +71,7 @@ function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
 }
 
 function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
-  const words = wordsNow();
+  const words = waterfallStrings();
   const whole = { from: lag.at - lag.us, to: lag.at };
   return (
     <Panel sentence={lagSentence(lag, frame)}>
@@ -128,9 +129,9 @@ function Panel({ sentence, children }: { sentence: string; children?: ReactNode 
 }
 
 interface RowProps {
-  readonly bars: readonly (Stretch & { readonly is: string })[];
+  readonly bars: readonly (TimeInterval & { readonly is: string })[];
   /** The time range that the full width of the row's track represents. */
-  readonly whole: Stretch;
+  readonly whole: TimeInterval;
   readonly reason: string;
   /** The row's label. */
   readonly children: ReactNode;
@@ -146,7 +147,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
     <li>
       <button
         type="button"
-        title={wordsNow().seek(formatMoment(at))}
+        title={waterfallStrings().seek(formatMoment(at))}
         onClick={() => void controller.seek(at)}
       >
         <span className="waterfall-step">{children}</span>

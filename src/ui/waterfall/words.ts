@@ -1,12 +1,12 @@
 import type { Frame } from '../../model/frame.ts';
-import { WAITS_US } from '../../model/journal.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
 import { formatDuration } from '../../model/time.ts';
-import { durationOf, WAITS } from '../../model/waterfall.ts';
+import { durationOf, WAIT_KINDS } from '../../model/waterfall.ts';
 import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
-import { tellOnStage, withAccountNames } from '../base/cause-words.ts';
+import { describeCause, withAccountNames } from '../base/cause-words.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
-import { brief } from '../strings/format.ts';
-import { tell, lateWords } from '../strings/index.ts';
+import { briefDuration } from '../strings/format.ts';
+import { tell, lazyStrings } from '../strings/index.ts';
 
 /** An obstacle or an error is named as the reason for a write's latency only if it took at least this share of the latency. */
 const TELLING_SHARE = 1 / 4;
@@ -14,11 +14,11 @@ const WHOLE_SHARE = 0.95;
 
 type Names = Pick<Frame, 'azs' | 'tables'>;
 
-export const wordsNow = () => lateWords('waterfall', inEnglish);
+export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 
-export function sentenceOf(write: Waterfall, names: Names): string {
+export function latencySentence(write: Waterfall, names: Names): string {
   const { op, key, at, to, ending, retries } = write;
-  const words = wordsNow();
+  const words = waterfallStrings();
   const subject = words.subject(op, key === '' ? null : withAccountNames(`“${key}”`));
   return words.sentence(
     subject,
@@ -34,22 +34,22 @@ export function sentenceOf(write: Waterfall, names: Names): string {
  */
 function reasonOf(write: Waterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
-  const words = wordsNow();
+  const words = waterfallStrings();
   const us = write.to - write.at;
   // For a write that fails at once, omit how long it met the obstacle: that short time would be misread as the length of the outage.
-  const failsAtOnce = error !== null && us < WAITS_US;
+  const failsAtOnce = error !== null && us < WAIT_THRESHOLD_US;
   if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
     return words.hindered(
-      failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : brief(obstacle.us),
-      tellOnStage(obstacle.says, names),
+      failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : briefDuration(obstacle.us),
+      describeCause(obstacle.says, names),
     );
-  if (error !== null) return tellOnStage(error, names);
+  if (error !== null) return describeCause(error, names);
   const lost = longest(
     rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: durationOf(row.bars) })),
   );
   if (lost !== undefined && lost.us >= TELLING_SHARE * us)
     return words.lost(formatDuration(lost.us), tell(lost.error));
-  const wait = longest(totalsOf(write));
+  const wait = longest(waitTotalsOf(write));
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
 }
 
@@ -60,21 +60,21 @@ function reasonOf(write: Waterfall, names: Names): string | null {
 export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
   if (obstacle === null) return '';
   return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
-    ? tellOnStage(obstacle.says, names)
+    ? describeCause(obstacle.says, names)
     : '';
 }
 
 export function rowName({ phase, error, bars }: WaterfallRow): string {
-  const words = wordsNow();
+  const words = waterfallStrings();
   if (error !== null)
     return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error));
   return phase === null ? words.steps[bars[0]?.is ?? 'request'] : words.phases[phase];
 }
 
 /** Returns the total time of each kind of wait that occurred in a write. */
-export function totalsOf({ rows }: Waterfall) {
+export function waitTotalsOf({ rows }: Waterfall) {
   const bars = rows.flatMap((row) => row.bars);
-  return WAITS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(
+  return WAIT_KINDS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(
     ({ us }) => us > 0,
   );
 }

@@ -2,7 +2,7 @@ import { Suspense, useRef } from 'react';
 import type { ComponentProps, ReactNode, RefObject } from 'react';
 
 /** What a card needs of the button that opens it. */
-export interface CardPlace {
+export interface CardAnchorProps {
   readonly anchor: RefObject<HTMLButtonElement | null>;
   readonly onClose: () => void;
 }
@@ -16,7 +16,7 @@ export function CardButton({
 }: Omit<ComponentProps<'button'>, 'type' | 'ref' | 'onClick'> & {
   open: boolean;
   setOpen: (open: boolean) => void;
-  card: (place: CardPlace) => ReactNode;
+  card: (place: CardAnchorProps) => ReactNode;
 }) {
   const anchor = useRef<HTMLButtonElement>(null);
   return (

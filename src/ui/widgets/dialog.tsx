@@ -11,7 +11,7 @@ const WIDTHS = {
 } as const;
 
 /** A modal dialog, with a title, a scrolling body and a close button. */
-export function Sheet({
+export function ModalDialog({
   title,
   intro,
   wide = false,

@@ -1,9 +1,9 @@
 import type { RangeFigures } from '../../model/range.ts';
 import { rangeNote, rangeRows } from '../narration/range-table.ts';
-import type { RangeTopic } from '../narration/range-table.ts';
+import type { RangeTableOptions } from '../narration/range-table.ts';
 import { say } from '../strings/index.ts';
 
-interface Props extends RangeTopic {
+interface Props extends RangeTableOptions {
   /** The text of the table's top left cell, above the names of the rows. */
   readonly corner: string;
   readonly columns: readonly { readonly head: string; readonly figures: RangeFigures }[];

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Page } from '../state/page.ts';
 
 /** An error boundary. A pane that throws is reported like any other bug in Raftide, and the rest of the page stays. */
-export class Guard extends Component<{ page: Page; children: ReactNode }, { failed: boolean }> {
+export class ErrorBoundary extends Component<{ page: Page; children: ReactNode }, { failed: boolean }> {
   override state = { failed: false };
 
   static getDerivedStateFromError(): { failed: boolean } {

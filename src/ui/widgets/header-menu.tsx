@@ -1,11 +1,11 @@
 import { RELEASE } from '../../model/release.ts';
-import type { Fitted } from '../base/fitting.ts';
+import type { RankedItem } from '../base/fitting.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { fingerprint } from '../strings/format.ts';
 import { LANGUAGES, say } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
-import type { CardPlace } from './card-button.tsx';
+import type { CardAnchorProps } from './card-button.tsx';
 import { ClockSwitch } from './clock-switch.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import type { HeaderControl } from './header-bar.tsx';
@@ -17,7 +17,7 @@ export function HeaderMenu({
   controls,
   hasRun,
   ...place
-}: CardPlace & { controls: readonly HeaderControl[]; hasRun: boolean }) {
+}: CardAnchorProps & { controls: readonly HeaderControl[]; hasRun: boolean }) {
   const page = usePage();
   const { store } = page;
   const { choice, language, hex } = useUi((state) => ({
@@ -26,7 +26,7 @@ export function HeaderMenu({
     hex: state.shown?.fingerprint ?? '',
   }));
   const words = say.header;
-  const rows: readonly Omit<HeaderControl, keyof Fitted>[] = [
+  const rows: readonly Omit<HeaderControl, keyof RankedItem>[] = [
     { id: 'stories', words: say.stories.title, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
     ...controls,
     { id: 'layouts', words: words.layouts, hint: words.hints.layouts, run: () => openLayouts(store) },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fetchWhenIdle, late } from './late.ts';
+import { prefetchWhenIdle, lazyWithPrefetch } from './late.ts';
 
 /** A fake idle scheduler, whose callbacks run when the test says so. */
 class Idle {
@@ -29,7 +29,7 @@ const settled = () => new Promise((resolve) => setTimeout(resolve));
 function putOff(...names: readonly string[]): readonly string[] {
   const fetched: string[] = [];
   for (const name of names)
-    late(() => {
+    lazyWithPrefetch(() => {
       fetched.push(name);
       return name === 'broken' ? Promise.reject(new Error('no network')) : Promise.resolve(() => null);
     });
@@ -40,7 +40,7 @@ describe('fetchWhenIdle', () => {
   it('fetches one part each idle time until none is left, a broken one too', async () => {
     const idle = new Idle();
     const fetched = putOff('broken', 'menu');
-    fetchWhenIdle(idle);
+    prefetchWhenIdle(idle);
     expect(fetched).toEqual([]);
     idle.come();
     await settled();
@@ -54,14 +54,14 @@ describe('fetchWhenIdle', () => {
   it('asks for nothing more once it is left off, also while a part is on its way', async () => {
     const idle = new Idle();
     const fetched = putOff('menu', 'dialog');
-    const leaveOff = fetchWhenIdle(idle);
+    const leaveOff = prefetchWhenIdle(idle);
     idle.come();
     leaveOff();
     await settled();
     expect(idle.asked.size).toBe(0);
     expect(fetched).toEqual(['menu']);
 
-    const again = fetchWhenIdle(idle);
+    const again = prefetchWhenIdle(idle);
     expect(idle.asked.size).toBe(1);
     again();
     expect(idle.asked.size).toBe(0);

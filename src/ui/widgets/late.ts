@@ -8,7 +8,7 @@ const awaited: (() => Promise<unknown>)[] = [];
  * Makes a lazy component that the first paint does not need. It is fetched when it is first shown, or earlier when the page is idle ({@link
  * fetchWhenIdle}), so that nobody waits for it after a click.
  */
-export function late<P extends object>(load: () => Promise<ComponentType<P>>) {
+export function lazyWithPrefetch<P extends object>(load: () => Promise<ComponentType<P>>) {
   awaited.push(load);
   return lazy(async () => ({ default: await load() }));
 }
@@ -28,7 +28,7 @@ const PAGE_IDLE: Idle =
     : { request: (work) => window.setTimeout(work, PAUSE_MS), cancel: (id) => clearTimeout(id) };
 
 /** Prefetches the lazy components, one each time the page is idle. Returns a function that stops prefetching. */
-export function fetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {
+export function prefetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {
   let over = false;
   let next = 0;
   const goOn = () => {

@@ -83,7 +83,7 @@ export type Paint = (ctx: CanvasRenderingContext2D, state: UiState, colours: Pal
  * A canvas that repaints when a value returned by `depends` has changed. It subscribes to the store itself, so React does no work per
  * frame.
  */
-export function Layer({
+export function CanvasLayer({
   size,
   paint,
   depends,

@@ -33,7 +33,7 @@ export function useListeners(
 }
 
 /** Returns the `data-ref` of the entity on which an event happened; null for the background. */
-export function refUnder(event: Event): string | null {
+export function entityRefOfEvent(event: Event): string | null {
   const under = event.target instanceof Element ? event.target.closest('[data-ref]') : null;
   return under?.getAttribute('data-ref') ?? null;
 }

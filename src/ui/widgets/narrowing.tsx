@@ -3,7 +3,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { processOf, regionOf } from '../base/refs.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { canNarrow } from '../state/tools.ts';
+import { canFilterBy } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
 import { useRealIds } from './use-ids.ts';
@@ -15,10 +15,10 @@ function focusName(ref: EntityRef, frame: Frame | null): string {
 }
 
 /** The chips that show that the Log and Messages tools are filtered by the selection, and switch that filter off. */
-export function Narrowing({ all }: { all: string }) {
+export function SelectionFilterChips({ all }: { all: string }) {
   const { store } = usePage();
   const { name, isFocused } = useUi((state) => ({
-    name: canNarrow(state.focus) ? focusName(state.focus, state.shown) : null,
+    name: canFilterBy(state.focus) ? focusName(state.focus, state.shown) : null,
     isFocused: state.isFocused,
   }));
   const withIds = useRealIds();

@@ -9,7 +9,7 @@ const LINE = 'flex shrink-0 items-center gap-3 border-b border-line px-[14px] py
 const ONWARD = 'cursor-pointer font-medium whitespace-nowrap text-ink underline underline-offset-2';
 
 /** The lines under the header of every screen. */
-export function Notes({ hasRun }: { hasRun: boolean }) {
+export function HeaderNotes({ hasRun }: { hasRun: boolean }) {
   const isFull = useUi((state) => state.shown?.run === 'full');
   return (
     <>

@@ -4,13 +4,13 @@ import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { badgeWait, resultWords } from '../state/outcome-words.ts';
-import { RUN } from '../state/screen.ts';
+import { badgeWait, resultLabel } from '../state/outcome-words.ts';
+import { RUN_SCREEN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
 import { CardButton } from './card-button.tsx';
-import { late } from './late.ts';
+import { lazyWithPrefetch } from './late.ts';
 
-const OutcomeCard = late(async () => (await import('./outcome-card.tsx')).OutcomeCard);
+const OutcomeCard = lazyWithPrefetch(async () => (await import('./outcome-card.tsx')).OutcomeCard);
 
 /** The icon and colours of each result. The icons must differ, since a narrow header shows only the icon. */
 const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly tone: string }>> = {
@@ -22,7 +22,7 @@ const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly to
 const NOT_BEGUN = { Icon: CircleDashed, tone: 'text-ink-2' };
 const WAITING = { Icon: Hourglass, tone: 'border-warn text-warn' };
 
-export function lookOf(outcome: Outcome) {
+export function badgeStyleOf(outcome: Outcome) {
   if (outcome.atMs === 0) return NOT_BEGUN;
   return badgeWait(outcome) === undefined ? LOOKS[outcome.result] : WAITING;
 }
@@ -40,8 +40,8 @@ export function OutcomeBadge({
 }: BadgeProps & { run: JudgedRun; onChecks?: (() => void) | null }) {
   const [open, setOpen] = useState(false);
   const { outcome } = run;
-  const { Icon, tone } = lookOf(outcome);
-  const words = resultWords(outcome);
+  const { Icon, tone } = badgeStyleOf(outcome);
+  const words = resultLabel(outcome);
   return (
     <CardButton
       open={open}
@@ -69,7 +69,7 @@ export function RunBadge({ inHeader = false }: BadgeProps) {
   if (shown === null || scenario === null || shown.checks.length === 0) return null;
   const showChecks = () => {
     // Switch to the run's screen first, since the builder has no dock.
-    store.setState({ screen: RUN });
+    store.setState({ screen: RUN_SCREEN });
     showTool(controller, 'checks');
   };
   const run = { scenario, checks: shown.checks, outcome: shown.outcome };

@@ -1,19 +1,19 @@
-import { partsOf } from '../narration/outcome-parts.ts';
+import { outcomePartsOf } from '../narration/outcome-parts.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from './card-button.tsx';
+import type { CardAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
-import { Unbroken } from './unbroken.tsx';
+import { NoBreakText } from './unbroken.tsx';
 
 /** Lists the parts of a run's outcome, each in a few sentences: safety, service, delivery, and what was not judged. */
 export function OutcomeParts({ run }: { run: JudgedRun }) {
   return (
     <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">
-      {partsOf(run).map(({ id, sentences }) => (
+      {outcomePartsOf(run).map(({ id, sentences }) => (
         <div key={id} className="contents" data-outcome-part={id}>
           <dt className="font-semibold">{say.outcome.parts[id]}</dt>
           <dd className="min-w-0 break-words text-ink-2">
-            <Unbroken words={sentences.join(say.story.space)} />
+            <NoBreakText words={sentences.join(say.story.space)} />
           </dd>
         </div>
       ))}
@@ -25,7 +25,7 @@ export function OutcomeCard({
   run,
   onChecks,
   ...place
-}: CardPlace & { run: JudgedRun; onChecks: (() => void) | null }) {
+}: CardAnchorProps & { run: JudgedRun; onChecks: (() => void) | null }) {
   const words = say.outcome;
   return (
     <FloatingCard

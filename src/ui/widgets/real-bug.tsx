@@ -4,10 +4,10 @@ import { usePage } from '../state/context.ts';
 import { bugAfter, bugHref, realBugOf } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
 import { bugsEn } from '../strings/en/bugs.ts';
-import { lateWords } from '../strings/index.ts';
+import { lazyStrings } from '../strings/index.ts';
 import './real-bug.css';
 
-const words = () => lateWords('bugs', bugsEn);
+const words = () => lazyStrings('bugs', bugsEn);
 
 /** Links to the bug reports on which a story is based, if there are any. */
 export function BugReports({ story }: { story: string }) {
@@ -35,12 +35,12 @@ export function NoRuleNote({ story }: { story: string }) {
     <div role="note" className="bug-note">
       <Info size={14} className="shrink-0 text-ink-3 max-sm:hidden" aria-hidden="true" />
       <p>{words().noBrokenRun(why)}</p>
-      <NextBug bug={bug} />
+      <NextBugButton bug={bug} />
     </div>
   );
 }
 
-export function NextBug({ bug }: { bug: RealBug }) {
+export function NextBugButton({ bug }: { bug: RealBug }) {
   const page = usePage();
   return (
     <button type="button" className="btn btn-ink" onClick={() => page.openFragment(bugHref(bugAfter(bug)))}>
@@ -50,7 +50,7 @@ export function NextBug({ bug }: { bug: RealBug }) {
 }
 
 /** A button that plays a real bug's story as written, that is with the rule that fixes the bug. */
-export function PlayFixed({ bug: { story, rule } }: { bug: RealBug }) {
+export function PlayFixedButton({ bug: { story, rule } }: { bug: RealBug }) {
   const page = usePage();
   return (
     <button type="button" className="btn" onClick={() => page.openStory(story)}>

@@ -4,10 +4,10 @@ import { timersOf } from '../../scenario/document/timers.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from './card-button.tsx';
-import { late } from './late.ts';
+import { lazyWithPrefetch } from './late.ts';
 import { TimersLabel } from './timers-switch.tsx';
 
-const TimersCard = late(async () => (await import('./timers-card.tsx')).TimersCard);
+const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx')).TimersCard);
 
 /** A button that names the open run's timers (production or fast), and opens the switch between them. */
 export const RunTimers = memo(function RunTimers() {

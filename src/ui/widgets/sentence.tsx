@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { firstTrue } from '../base/first-true.ts';
-import { piecesOf, plainOf } from '../narration/markup.ts';
-import { lettersOf } from '../strings/format.ts';
+import { piecesOf, stripMarkup } from '../narration/markup.ts';
+import { widthInLetters } from '../strings/format.ts';
 
 /** The factor by which the sentence may be higher than its box, since line spacing may stick out. */
 const OVERHANG = 1.06;
@@ -13,7 +13,7 @@ const LEAST_PX = 11;
  * rendering.
  */
 export function Sentence({ words, children }: { words: string; children?: ReactNode }) {
-  const letters = lettersOf(plainOf(words));
+  const letters = widthInLetters(stripMarkup(words));
   const length = firstTrue({ longest: letters > 210, long: letters > 108, middling: letters > 84 }, 'short');
   const box = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => (box.current === null ? undefined : keepFitted(box.current)), [words]);

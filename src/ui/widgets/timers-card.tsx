@@ -4,20 +4,20 @@ import { usePage, useUi } from '../state/context.ts';
 import { switchTimers } from '../state/rerun.ts';
 import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import type { CardPlace } from './card-button.tsx';
+import type { CardAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
 
 /** The card that switches the open run's timers. It closes after a switch, because it covers the chart. */
-export function TimersCard({ scenario, ...place }: CardPlace & { scenario: ScenarioDoc }) {
+export function TimersCard({ scenario, ...place }: CardAnchorProps & { scenario: ScenarioDoc }) {
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);
   const words = say.timers;
   const choose = async (timers: Timers) => {
     place.onClose();
     await switchTimers(controller, timers);
-    const { stagesRace } = await import('../../scenario/rules/index.ts');
-    if (timers === 'real' && stagesRace(scenario.id)) controller.toast('info', words.race);
+    const { storyShowsRule } = await import('../../scenario/rules/index.ts');
+    if (timers === 'real' && storyShowsRule(scenario.id)) controller.toast('info', words.race);
   };
   const showValues = () => {
     place.onClose();

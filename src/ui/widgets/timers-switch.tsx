@@ -8,7 +8,7 @@ import { Switch } from './switch.tsx';
 const TIMERS: readonly Timers[] = ['watchable', 'real'];
 
 /** Returns the label of a scenario's timers, such as `Timers: Fast and 3 changes`. */
-export function timersWords(scenario: ScenarioDoc): string {
+export function timersLabelText(scenario: ScenarioDoc): string {
   const { timers, changes } = timersOf(scenario);
   const name = say.timers.names[timers];
   return say.timers.label(changes.length === 0 ? name : `${name} ${say.timers.changes(changes.length)}`);
@@ -19,7 +19,7 @@ export function TimersLabel({ scenario }: { scenario: ScenarioDoc }) {
   const { timers } = timersOf(scenario);
   return (
     <span className="timers-label" data-timers={timers}>
-      {timersWords(scenario)}
+      {timersLabelText(scenario)}
     </span>
   );
 }

@@ -6,7 +6,7 @@ const TOGETHER =
  * Renders text so that no line breaks inside a name or between a value and its unit. The spaces stay ordinary ones, because programs search
  * the sentence.
  */
-export function Unbroken({ words }: { words: string }) {
+export function NoBreakText({ words }: { words: string }) {
   return words.split(TOGETHER).map((part, index) =>
     index % 2 === 0 ? (
       part

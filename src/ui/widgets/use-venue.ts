@@ -19,7 +19,7 @@ function listen(told: () => void): () => void {
   };
 }
 
-export interface Venue {
+export interface DisplayMode {
   /** True in full-screen mode, as in a talk. */
   readonly isTalk: boolean;
   /** True if the pointer has not moved for a while. Tracked only in full-screen mode. */
@@ -47,7 +47,7 @@ export function useDockPx(): number {
  * Returns how the page is being viewed: full screen, phone, and scale factor. `takenPx` is the part of the window's height that something
  * else, such as the dock, takes.
  */
-export function useVenue(takenPx = 0): Venue {
+export function useDisplayMode(takenPx = 0): DisplayMode {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
   const isPhone = w <= PHONE_PX;
@@ -72,6 +72,6 @@ export function useVenue(takenPx = 0): Venue {
 }
 
 /** Returns the style that sets `--u`, the CSS unit by which `story.css` sizes everything. */
-export function unitStyle({ unit }: Pick<Venue, 'unit'>): CSSProperties & { '--u': string } {
+export function unitStyle({ unit }: Pick<DisplayMode, 'unit'>): CSSProperties & { '--u': string } {
   return { '--u': `${unit}px` };
 }

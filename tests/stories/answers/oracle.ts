@@ -1,5 +1,5 @@
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../src/model/trace.ts';
-import type { Answer } from '../../../src/scenario/library/lessons/answer.ts';
+import type { TurnAnswer } from '../../../src/scenario/library/lessons/answer.ts';
 
 /** A run's plain trace up to `now`. */
 export class Trace {
@@ -43,5 +43,8 @@ export interface Oracle {
   /** Presses that reach the rarer answers, each with the seconds until the next: `'Merge 1, Write 0.5'`. Random ones are played besides. */
   readonly plays: readonly string[];
   /** For each kind of answer, everything that its sentence claims. It uses no frame, and no code of the lesson. */
-  claims(trace: Trace, figures: NonNullable<Answer['figures']>): Readonly<Record<string, readonly boolean[]>>;
+  claims(
+    trace: Trace,
+    figures: NonNullable<TurnAnswer['figures']>,
+  ): Readonly<Record<string, readonly boolean[]>>;
 }

@@ -1,7 +1,7 @@
-import type { Position } from '../../../src/model/streaming/spec.ts';
+import type { FeedPosition } from '../../../src/model/streaming/spec.ts';
 import type { Oracle, Trace } from './oracle.ts';
 
-function oldestIn(position: Position | number | null): number {
+function oldestIn(position: FeedPosition | number | null): number {
   return typeof position === 'number' ? position : Math.min(...(position ?? [0]).map(oldestIn));
 }
 

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { cardOf, eventOf, messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
-import type { Harm } from '../../../model/fork.ts';
+import type { TimedViolation } from '../../../model/fork.ts';
 import type { StateId } from '../../../model/history.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { focusOf } from '../testing.ts';
-import { barsOf, type Found } from './bars.ts';
+import { barsOf, type TracedBar } from './bars.ts';
 
-const brief = ({ lane, from, to }: Found) =>
+const brief = ({ lane, from, to }: TracedBar) =>
   `${lane} ${from / US_PER_MS}-${to === null ? '' : to / US_PER_MS}`;
 
 /** The bars of one state, each like `store-1 10-20`. An open bar has no end. */
-function barsIn(state: StateId, text: string, origin: Harm) {
+function barsIn(state: StateId, text: string, origin: TimedViolation) {
   const trace = traceOf(text);
   return barsOf(trace.records, [], origin.at, focusOf(trace, origin)).filter((bar) => bar.state === state);
 }
@@ -51,7 +51,7 @@ interface Life {
   readonly ends: readonly string[];
   /** None of these ends the bar, or begins another. */
   readonly ignores: readonly string[];
-  readonly origin?: Harm;
+  readonly origin?: TimedViolation;
   /** Another card, without which the state explains nothing. */
   readonly beside?: string;
   readonly lane?: string;
@@ -286,7 +286,7 @@ test.each(LIVES)('a bar "%s" lasts from its event to the first that ends it (%#)
 });
 
 describe('a state is drawn only if it can explain the violation', () => {
-  test.each<[StateId, string, Harm, boolean]>([
+  test.each<[StateId, string, TimedViolation, boolean]>([
     ['leads', '* 20 store-1 raw.locked region=1 key=a', OTHER, false],
     ['leads', '* 20 store-1 raw.locked region=1 key=a', STALE_READ, true],
     ['leads', '* 20 store-1 region.merge-committed region=1 source=2', OTHER, false],

@@ -1,14 +1,14 @@
-import type { Bar, BarOf, StateId } from '../../../model/history.ts';
+import type { StateBar, StateBarOf, StateId } from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import { ofKind } from '../lookups.ts';
 import type { LeaseChange } from '../recording.ts';
-import type { Focus } from './focus.ts';
-import { is, isOfLeases, losesLock, releases, STATES } from './states.ts';
+import type { HistoryScope } from './focus.ts';
+import { isOfKind, isLeaseCheck, losesLock, releasesLock, STATE_SPECS } from './states.ts';
 import type { RecordedState, StateSpec } from './states.ts';
 
 /** A bar of a history, with the queue item that began it and the record that ended it. */
-export type Found<State extends StateId = StateId> = Extract<Bar, BarOf<State>> & {
+export type TracedBar<State extends StateId = StateId> = Extract<StateBar, StateBarOf<State>> & {
   readonly item: number;
   readonly last: TraceRecord | null;
 };
@@ -18,9 +18,11 @@ export function barsOf(
   records: readonly TraceRecord[],
   leases: readonly LeaseChange[],
   end: SimTime,
-  focus: Focus,
-): Found[] {
-  const recorded = (Object.keys(STATES) as RecordedState[]).flatMap((state) => follow(state, records, focus));
+  focus: HistoryScope,
+): TracedBar[] {
+  const recorded = (Object.keys(STATE_SPECS) as RecordedState[]).flatMap((state) =>
+    follow(state, records, focus),
+  );
   return [
     ...recorded.map((bar) => withSubscriber(bar, records)),
     ...recorded.flatMap((bar) => (bar.state === 'lock' ? lostLock(bar, records) : [])),
@@ -31,11 +33,11 @@ export function barsOf(
 function follow<State extends RecordedState>(
   state: State,
   records: readonly TraceRecord[],
-  focus: Focus,
-): Found[] {
-  const { when, begins, lane, ends }: StateSpec<State> = STATES[state];
+  focus: HistoryScope,
+): TracedBar[] {
+  const { when, begins, lane, ends }: StateSpec<State> = STATE_SPECS[state];
   if (!when(focus)) return [];
-  const bars: (BarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
+  const bars: (StateBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
   let open: typeof bars = [];
   for (const record of records) {
     for (const bar of open) if (ends(record, bar, focus)) Object.assign(bar, { to: record.at, last: record });
@@ -55,10 +57,10 @@ function follow<State extends RecordedState>(
     open.push(bar);
   }
   // The cast is needed because the compiler cannot pair a generic state with its event type.
-  return bars as Found[];
+  return bars as TracedBar[];
 }
 
-function withSubscriber(bar: Found, records: readonly TraceRecord[]): Found {
+function withSubscriber(bar: TracedBar, records: readonly TraceRecord[]): TracedBar {
   if (bar.state !== 'scans' && bar.state !== 'subscription') return bar;
   const feeds = ofKind(records, 'cdc.subscribed').filter(({ event }) => event.region === bar.event.region);
   const own = feeds.findLast(
@@ -70,12 +72,12 @@ function withSubscriber(bar: Found, records: readonly TraceRecord[]): Found {
 }
 
 /** Returns a bar for the time in which a transaction runs on after its in-memory lock was lost; empty if the lock was not lost. */
-function lostLock(lock: Found<'lock'>, records: readonly TraceRecord[]): Found[] {
+function lostLock(lock: TracedBar<'lock'>, records: readonly TraceRecord[]): TracedBar[] {
   const { event, last: lost } = lock;
   if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
   const isEnd = (record: TraceRecord) =>
-    releases(record, event) ||
-    (is(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
+    releasesLock(record, event) ||
+    (isOfKind(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
       record.event.startTs === event.startTs);
   const last = records.find((record) => record.n > lost.n && isEnd(record)) ?? null;
   return [
@@ -96,11 +98,11 @@ function leaseBars(
   changes: readonly LeaseChange[],
   records: readonly TraceRecord[],
   end: SimTime,
-  focus: Focus,
-): Found[] {
-  if (!isOfLeases(focus.harm)) return [];
+  focus: HistoryScope,
+): TracedBar[] {
+  if (!isLeaseCheck(focus.harm)) return [];
   const holders = holdersIn(focus);
-  const bars: (Found<'lease'> & { readonly to: SimTime })[] = [];
+  const bars: (TracedBar<'lease'> & { readonly to: SimTime })[] = [];
   for (const { at, by: lane, item, region, until } of changes) {
     if (at > end || !holders.includes(lane) || !focus.regions.has(region)) continue;
     const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);
@@ -128,7 +130,7 @@ function leaseBars(
   });
 }
 
-function holdersIn({ cards, origin: { says }, past }: Focus): string[] {
+function holdersIn({ cards, origin: { says }, past }: HistoryScope): string[] {
   if (says[0].startsWith('lease-disjoint')) return [`store-${String(says[2])}`];
   const alone = past.filter(({ event }) => event.kind === 'raft.lease-read');
   return cards.flatMap(({ events, messages }) => {

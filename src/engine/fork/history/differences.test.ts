@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
-import type { Card, Harm } from '../../../model/fork.ts';
+import type { EventCard, TimedViolation } from '../../../model/fork.ts';
 import type { Overlap } from '../../../model/history.ts';
 import { focusOf, searchOf } from '../testing.ts';
 import { barsOf } from './bars.ts';
@@ -10,8 +10,8 @@ const STALE_READ = violationOf(1000, 'linearizability.read', 'a');
 const STEP = '! 400 store-1 raw.locked key=a region=1';
 
 interface Given {
-  readonly origin?: Harm;
-  readonly instead?: readonly Card[];
+  readonly origin?: TimedViolation;
+  readonly instead?: readonly EventCard[];
   readonly overlaps?: readonly Overlap[];
 }
 

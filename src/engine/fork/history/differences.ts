@@ -1,11 +1,11 @@
-import { GRACE_US } from '../../../model/fork.ts';
-import type { Card, CardEvent } from '../../../model/fork.ts';
-import type { Bar, Difference, Overlap, StateId } from '../../../model/history.ts';
+import { VIOLATION_GRACE_US } from '../../../model/fork.ts';
+import type { EventCard, CardEvent } from '../../../model/fork.ts';
+import type { StateBar, RuleDifference, Overlap, StateId } from '../../../model/history.ts';
 import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
-import type { Found as Searched } from '../search.ts';
+import type { StepSearchResult as Searched } from '../search.ts';
 import { barsOf } from './bars.ts';
-import type { Focus } from './focus.ts';
-import { is } from './states.ts';
+import type { HistoryScope } from './focus.ts';
+import { isOfKind } from './states.ts';
 
 const DIFFERENCES_MAX = 3;
 /** The states that are reported if, with the rule on, they end sooner or never begin. */
@@ -30,11 +30,11 @@ const IDENTITY = [
  */
 export function differencesOf(
   { broken, step, saved }: Searched,
-  instead: readonly Card[],
-  bars: readonly Bar[],
+  instead: readonly EventCard[],
+  bars: readonly StateBar[],
   overlaps: readonly Overlap[],
-  focus: Focus,
-): Difference[] {
+  focus: HistoryScope,
+): RuleDifference[] {
   if (step === null) return [];
   const later = saved.records.filter(({ n }) => n >= step.n);
   const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
@@ -42,10 +42,10 @@ export function differencesOf(
   const others = barsOf(
     [...focus.past.filter(({ n }) => n < step.n), ...later],
     leases,
-    end + GRACE_US,
+    end + VIOLATION_GRACE_US,
     focus,
   );
-  const ofBars = bars.flatMap((bar, i): Difference[] => {
+  const ofBars = bars.flatMap((bar, i): RuleDifference[] => {
     const isRival = bar.state === 'leads' || bar.state === 'replicates';
     if (!WATCHED.includes(bar.state) || (bar.to ?? end) < step.at) return [];
     if (isRival && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
@@ -62,7 +62,7 @@ export function differencesOf(
     return at >= step.at && at < limit ? [{ is: 'end', bar: i, at }] : [];
   });
   const own = instead.flatMap(({ process: lane, at, events }) =>
-    events.map((event): Difference => ({ is: 'event', lane, at, event })),
+    events.map((event): RuleDifference => ({ is: 'event', lane, at, event })),
   );
   const fate = fateOf(focus, later, step.at).filter(
     (each) =>
@@ -73,7 +73,7 @@ export function differencesOf(
       ),
   );
   // A missing event is not reported if the bar that it begins is already reported as missing.
-  const isTold = (each: Difference) =>
+  const isTold = (each: RuleDifference) =>
     each.is === 'no-event' &&
     ofBars.some(
       (other) => other.is === 'no-bar' && bars[other.bar]?.event === focus.cards[each.card]?.events[0],
@@ -82,7 +82,7 @@ export function differencesOf(
 }
 
 /** Returns the card and event that show the violation: the last write to the downstream cluster, or else the last card. */
-function harmedIn({ cards }: Focus): { readonly card: number; readonly event: CardEvent } | undefined {
+function harmedIn({ cards }: HistoryScope): { readonly card: number; readonly event: CardEvent } | undefined {
   const copy = cards.findLastIndex(({ events }) =>
     events.some((event) => 'sourceTs' in event && event.sourceTs > 0),
   );
@@ -91,7 +91,7 @@ function harmedIn({ cards }: Focus): { readonly card: number; readonly event: Ca
   return event && { card, event };
 }
 
-function fateOf(focus: Focus, later: readonly TraceRecord[], stepAt: number): Difference[] {
+function fateOf(focus: HistoryScope, later: readonly TraceRecord[], stepAt: number): RuleDifference[] {
   const harmed = harmedIn(focus);
   const { at = -1, process } = focus.cards[harmed?.card ?? -1] ?? {};
   if (harmed === undefined || at < stepAt) return [];
@@ -100,7 +100,7 @@ function fateOf(focus: Focus, later: readonly TraceRecord[], stepAt: number): Di
     for (const { by: lane, at: answeredAt, event: answer } of later)
       if (
         lane === process &&
-        is(answer, 'client.acked', 'client.failed', 'client.unknown') &&
+        isOfKind(answer, 'client.acked', 'client.failed', 'client.unknown') &&
         answer.request === event.request &&
         answer.key === event.key
       )
@@ -109,7 +109,7 @@ function fateOf(focus: Focus, later: readonly TraceRecord[], stepAt: number): Di
           : [{ is: 'event', lane, at: answeredAt, event: answer }];
     const isAsked = [...focus.past.filter((each) => each.at < stepAt), ...later].some(
       (each) =>
-        is(each.event, 'client.invoked') &&
+        isOfKind(each.event, 'client.invoked') &&
         each.event.request === event.request &&
         each.event.key === event.key,
     );
@@ -121,6 +121,7 @@ function fateOf(focus: Focus, later: readonly TraceRecord[], stepAt: number): Di
 
 function identityOf(event: TraceEvent): string {
   const fields: Readonly<Record<string, unknown>> = event;
-  const ts = fields['sourceTs'] || (is(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
+  const ts =
+    fields['sourceTs'] || (isOfKind(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
   return JSON.stringify([event.kind, ts, ...IDENTITY.map((field) => fields[field])]);
 }

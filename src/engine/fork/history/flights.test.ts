@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
 import type { SentMessage } from '../../../model/fork.ts';
-import type { Handled } from '../recording.ts';
+import type { HandledItem } from '../recording.ts';
 import { deliveryOf, focusOf, itemsOf } from '../testing.ts';
 import { barsOf } from './bars.ts';
-import { flightsOf } from './flights.ts';
+import { historyMessagesOf } from './flights.ts';
 
 const LOSS = violationOf(1000, 'checkpoint-soundness.lacks');
 
@@ -13,7 +13,7 @@ interface Given {
   readonly arrow?: readonly SentMessage[];
   /** The message that leads to the last card. */
   readonly last?: SentMessage;
-  readonly items?: Readonly<Record<number, Handled>>;
+  readonly items?: Readonly<Record<number, HandledItem>>;
 }
 
 function flights(text: string, { arrow = [], last, items = {} }: Given) {
@@ -22,7 +22,7 @@ function flights(text: string, { arrow = [], last, items = {} }: Given) {
     last !== undefined && i === all.length - 1 ? { ...card, messages: [last] } : card,
   );
   const focus = focusOf({ ...trace, cards }, LOSS);
-  return flightsOf(
+  return historyMessagesOf(
     [{ from: 0, to: 1, messages: arrow }],
     barsOf(trace.records, [], LOSS.at, focus),
     itemsOf(items),

@@ -1,11 +1,11 @@
 import { isSlow } from '../../../model/fork.ts';
-import type { Arrow, Card, SentMessage } from '../../../model/fork.ts';
-import type { Flight } from '../../../model/history.ts';
-import { is } from './states.ts';
+import type { CardArrow, EventCard, SentMessage } from '../../../model/fork.ts';
+import type { HistoryMessage } from '../../../model/history.ts';
+import { isOfKind } from './states.ts';
 import { messagesFrom, messagesTo } from '../messages.ts';
-import type { Handled } from '../recording.ts';
-import type { Found } from './bars.ts';
-import type { Focus } from './focus.ts';
+import type { HandledItem } from '../recording.ts';
+import type { TracedBar } from './bars.ts';
+import type { HistoryScope } from './focus.ts';
 
 /** The kinds of messages that are drawn even when they are not slow. */
 const TELLING: readonly string[] = [
@@ -21,12 +21,12 @@ const TELLING: readonly string[] = [
 ];
 
 /** Returns the messages that a history draws: those that lead to or from a card, and a slow one that begins a lease or a scan. */
-export function flightsOf(
-  arrows: readonly Arrow[],
-  bars: readonly Found[],
-  items: ReadonlyMap<number, Handled>,
-  focus: Focus,
-): Flight[] {
+export function historyMessagesOf(
+  arrows: readonly CardArrow[],
+  bars: readonly TracedBar[],
+  items: ReadonlyMap<number, HandledItem>,
+  focus: HistoryScope,
+): HistoryMessage[] {
   // A message to a frozen process waits in its socket, so its delay is not the network's.
   const isHeld = ({ to, at }: SentMessage) =>
     bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
@@ -55,14 +55,14 @@ export function flightsOf(
 }
 
 function ofCard(
-  { events: [event], messages, isStep }: Card,
-  items: ReadonlyMap<number, Handled>,
-  focus: Focus,
+  { events: [event], messages, isStep }: EventCard,
+  items: ReadonlyMap<number, HandledItem>,
+  focus: HistoryScope,
 ): SentMessage[] {
   const record = focus.past.find((each) => each.event === event);
   const last = messages.slice(-1);
   if (event === undefined || record === undefined) return isStep ? last.filter(isSlow) : [];
-  if (is(event, 'cdc.resolved', 'cdc.sent')) {
+  if (isOfKind(event, 'cdc.resolved', 'cdc.sent')) {
     const kind = event.kind === 'cdc.sent' ? 'cdc.events' : event.kind;
     return messagesFrom(items, record.item)
       .filter((message) => message.kind === kind)
@@ -71,7 +71,7 @@ function ofCard(
   // For a replicated write, show which capture sent it.
   if (event.kind === 'raw.proposed' && event.sourceTs > 0)
     return last.filter(({ from }) => from.startsWith('capture'));
-  const isAnswer = is(event, 'client.acked', 'txn.read');
+  const isAnswer = isOfKind(event, 'client.acked', 'txn.read');
   return last.filter(
     (message) =>
       (TELLING.includes(message.kind) && isAnswer === message.kind.endsWith('response')) ||

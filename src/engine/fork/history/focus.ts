@@ -1,10 +1,10 @@
-import type { Card, CardEvent, Harm } from '../../../model/fork.ts';
+import type { EventCard, CardEvent, TimedViolation } from '../../../model/fork.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { ofKind } from '../lookups.ts';
 
 /** The key, Regions and processes that an explanation's cards and violation refer to. A history draws only states that concern these. */
-export class Focus {
+export class HistoryScope {
   /** The id of the violation's statement, such as `linearizability.read`. */
   readonly harm: string;
   /** The key that the violation is about; '' if there is none. */
@@ -14,8 +14,8 @@ export class Focus {
   readonly events: readonly CardEvent[];
 
   constructor(
-    readonly cards: readonly Card[],
-    readonly origin: Harm,
+    readonly cards: readonly EventCard[],
+    readonly origin: TimedViolation,
     /** The trace records that precede the violation. */
     readonly past: readonly TraceRecord[],
   ) {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { messageOf, ms, violationOf } from '../../../model/fork-testing.ts';
-import type { Arrow, Harm } from '../../../model/fork.ts';
+import type { CardArrow, TimedViolation } from '../../../model/fork.ts';
 import { searchOf } from '../testing.ts';
 import { historyOf } from './index.ts';
 
 const STALE_READ = violationOf(1000, 'linearizability.read', 'a');
 const OTHER = violationOf(1000, 'causality.earlier', 'a');
 
-function history(trace: string, origin: Harm = STALE_READ, saved = '', arrows: Arrow[] = []) {
+function history(trace: string, origin: TimedViolation = STALE_READ, saved = '', arrows: CardArrow[] = []) {
   const search = searchOf(`${trace}\n1000 - check.violated check=${origin.check}`, saved);
   return historyOf(search, { cards: search.cards, arrows, instead: [] }, origin);
 }

@@ -1,15 +1,15 @@
 import { isSlow } from '../../../model/fork.ts';
-import type { Fork, Harm } from '../../../model/fork.ts';
-import type { Bar, Flight, History, Overlap, StateId } from '../../../model/history.ts';
+import type { Fork, TimedViolation } from '../../../model/fork.ts';
+import type { StateBar, HistoryMessage, RaceHistory, Overlap, StateId } from '../../../model/history.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { pastOf } from '../choose.ts';
-import type { Found as Searched } from '../search.ts';
+import { recordsBefore } from '../choose.ts';
+import type { StepSearchResult as Searched } from '../search.ts';
 import { barsOf } from './bars.ts';
-import type { Found } from './bars.ts';
+import type { TracedBar } from './bars.ts';
 import { differencesOf } from './differences.ts';
-import { flightsOf } from './flights.ts';
-import { Focus } from './focus.ts';
-import { is, STATES } from './states.ts';
+import { historyMessagesOf } from './flights.ts';
+import { HistoryScope } from './focus.ts';
+import { isOfKind, STATE_SPECS } from './states.ts';
 
 /**
  * A state shorter than `INSTANT_US` counts as an instant. An overlap shorter than `HANDOVER_US` is ignored, since a former leader needs a
@@ -46,14 +46,14 @@ const HALFWAY: readonly StateId[] = [
 export function historyOf(
   found: Searched,
   { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
-  origin: Harm,
-): History | null {
+  origin: TimedViolation,
+): RaceHistory | null {
   const { records, leases, items } = found.broken;
-  const focus = new Focus(cards, origin, pastOf(records, origin));
+  const focus = new HistoryScope(cards, origin, recordsBefore(records, origin));
   const all = barsOf(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
-  const arriving = flightsOf(arrows, all, items, focus);
+  const arriving = historyMessagesOf(arrows, all, items, focus);
   const brought = all.filter(
-    ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATES[state].bringsLane,
+    ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATE_SPECS[state].bringsLane,
   );
   const lanes = [
     ...new Set([
@@ -66,7 +66,7 @@ export function historyOf(
   const overlaps = overlapsOf(shown, focus);
   if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, focus))
     return null;
-  const bars = shown.map(({ item: _item, last: _last, ...bar }): Bar => bar);
+  const bars = shown.map(({ item: _item, last: _last, ...bar }): StateBar => bar);
   return {
     lanes,
     bars,
@@ -77,7 +77,7 @@ export function historyOf(
   };
 }
 
-function touchesCard(bar: Found, focus: Focus): boolean {
+function touchesCard(bar: TracedBar, focus: HistoryScope): boolean {
   const { cards, origin } = focus;
   const to = bar.to ?? origin.at;
   const holds = ({ at }: { readonly at: SimTime }) =>
@@ -101,15 +101,15 @@ function touchesCard(bar: Found, focus: Focus): boolean {
   return isOwn || cards.some(holds);
 }
 
-function overlapsOf(bars: readonly Found[], focus: Focus): Overlap[] {
+function overlapsOf(bars: readonly TracedBar[], focus: HistoryScope): Overlap[] {
   const end = focus.origin.at;
   // A leader that has applied a merge also leads the keys of the source Region.
-  const claimOf = (bar: Found): string | null => {
+  const claimOf = (bar: TracedBar): string | null => {
     if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
     if (!EXCLUSIVE.includes(bar.state)) return null;
     return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
   };
-  const until = (bar: Found) =>
+  const until = (bar: TracedBar) =>
     (bar.state === 'merged' ? (leadsUntil(bar, focus) ?? bar.to) : bar.to) ?? Infinity;
   return bars.flatMap((a, i) =>
     bars.flatMap((b, j): Overlap[] => {
@@ -122,18 +122,18 @@ function overlapsOf(bars: readonly Found[], focus: Focus): Overlap[] {
   );
 }
 
-function rolesOf({ lane, event: { region } }: Found<'merged'>, { past }: Focus) {
+function rolesOf({ lane, event: { region } }: TracedBar<'merged'>, { past }: HistoryScope) {
   return past.flatMap(({ at, by, event }) => {
-    if (is(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
-    return by === lane && is(event, 'raft.role-changed') && event.region === region
+    if (isOfKind(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
+    return by === lane && isOfKind(event, 'raft.role-changed') && event.region === region
       ? { at, role: event.role }
       : [];
   });
 }
 
-const leadsAt = (bar: Found<'merged'>, focus: Focus) =>
+const leadsAt = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
   rolesOf(bar, focus).findLast(({ at }) => at <= bar.from)?.role === 'leader';
-const leadsUntil = (bar: Found<'merged'>, focus: Focus) =>
+const leadsUntil = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
 /**
@@ -141,10 +141,10 @@ const leadsUntil = (bar: Found<'merged'>, focus: Focus) =>
  * rule's step falls inside a running protocol.
  */
 function isRace(
-  bars: readonly Found[],
-  flights: readonly Flight[],
+  bars: readonly TracedBar[],
+  flights: readonly HistoryMessage[],
   overlaps: readonly Overlap[],
-  { cards, origin }: Focus,
+  { cards, origin }: HistoryScope,
 ): boolean {
   const since = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
   const decisive = cards.filter(
@@ -152,7 +152,7 @@ function isRace(
       at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
   // A card that ends a state in the normal way does not count as inside that state.
-  const isInside = (bar: Found) =>
+  const isInside = (bar: TracedBar) =>
     decisive.some(
       ({ at, events, isStep }) =>
         bar.from < at &&

@@ -2,24 +2,24 @@ import type { StateEvents, StateId } from '../../../model/history.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { rangeContains } from '../../../model/region.ts';
-import { ARRIVALS, WRITES } from '../lookups.ts';
+import { TARGET_WRITE_KINDS, WRITE_KINDS } from '../lookups.ts';
 import { processesOf } from '../relevance.ts';
-import type { Focus } from './focus.ts';
+import type { HistoryScope } from './focus.ts';
 
 /** A bar of a history that has begun and not yet ended. */
-export interface Open<State extends StateId = StateId> {
+export interface OpenBar<State extends StateId = StateId> {
   readonly lane: ProcessId;
   readonly event: StateEvents[State];
 }
 
 export interface StateSpec<State extends StateId> {
   /** True if this state can help to explain the failure at all. */
-  readonly when: (focus: Focus) => boolean;
+  readonly when: (focus: HistoryScope) => boolean;
   /** Returns the record's event if a bar begins with it, and false otherwise. */
-  readonly begins: (record: TraceRecord, focus: Focus) => StateEvents[State] | false;
+  readonly begins: (record: TraceRecord, focus: HistoryScope) => StateEvents[State] | false;
   /** Returns the process on whose lane the bar is drawn. By default that is the process that made the record. */
-  readonly lane?: (event: StateEvents[State], focus: Focus) => ProcessId;
-  readonly ends: (record: TraceRecord, bar: Open<State>, focus: Focus) => boolean;
+  readonly lane?: (event: StateEvents[State], focus: HistoryScope) => ProcessId;
+  readonly ends: (record: TraceRecord, bar: OpenBar<State>, focus: HistoryScope) => boolean;
   /** If set, the bar's process gets a lane even if no card is about that process. */
   readonly bringsLane?: true;
 }
@@ -32,15 +32,15 @@ const LOSSES = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
 const FEEDS = [...LOSSES, 'resolved-ts-safety.sent', 'resolved-ts-safety.published', 'resolved-ts-quorum'];
 const ELECTIONS = ['leader-calm.lonely', 'election-safety.two-leaders'];
 
-export const isOfLeases = (check: string): boolean => LEASES.some((start) => check.startsWith(start));
+export const isLeaseCheck = (check: string): boolean => LEASES.some((start) => check.startsWith(start));
 
-export const is = <Kind extends TraceKind>(
+export const isOfKind = <Kind extends TraceKind>(
   event: TraceEvent,
   ...kinds: readonly Kind[]
 ): event is EventOf<Kind> => (kinds as readonly string[]).includes(event.kind);
 
-const dies = ({ event }: TraceRecord, { lane }: Pick<Open, 'lane'>) =>
-  is(event, 'process.crashed') && event.process === lane;
+const dies = ({ event }: TraceRecord, { lane }: Pick<OpenBar, 'lane'>) =>
+  isOfKind(event, 'process.crashed') && event.process === lane;
 
 /** True if the record is an event of one of these kinds, by the bar's process and in the bar's Region. */
 const inRegion = (
@@ -51,7 +51,7 @@ const inRegion = (
 
 const ofFeed = (
   { by, event }: TraceRecord,
-  bar: Open<'scans' | 'subscription'>,
+  bar: OpenBar<'scans' | 'subscription'>,
   ...kinds: readonly TraceKind[]
 ) =>
   by === bar.lane &&
@@ -60,22 +60,26 @@ const ofFeed = (
   event.requestId === bar.event.requestId;
 
 /** True if the record is by an upstream store, and the Region is one that the violation concerns. */
-const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: Focus) =>
+const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: HistoryScope) =>
   focus.regions.has(region) && by.startsWith('store-');
 
 const onCard =
   <Kind extends TraceKind>(...kinds: readonly Kind[]) =>
-  ({ event }: TraceRecord, focus: Focus) =>
-    is(event, ...kinds) && focus.isOnCard(event) && event;
+  ({ event }: TraceRecord, focus: HistoryScope) =>
+    isOfKind(event, ...kinds) && focus.isOnCard(event) && event;
 
-const upstreamWrite = ({ event }: TraceRecord, focus: Focus) =>
-  is(event, ...WRITES) && event.sourceTs === 0 && event.key === focus.key && focus.isOnCard(event) && event;
+const upstreamWrite = ({ event }: TraceRecord, focus: HistoryScope) =>
+  isOfKind(event, ...WRITE_KINDS) &&
+  event.sourceTs === 0 &&
+  event.key === focus.key &&
+  focus.isOnCard(event) &&
+  event;
 
 /**
  * When each state of a history begins and ends. This table holds all that a history knows of the protocols, and nothing about a particular
  * story or rule.
  */
-export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
+export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> } = {
   leads: {
     bringsLane: true,
     when: (focus) =>
@@ -83,7 +87,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
       focus.isOf(...LEASES, 'linearizability.read') ||
       (focus.has('region.merge-committed') && focus.key !== '' && !focus.isOf('lock-exclusive')),
     begins: (record, focus) =>
-      is(record.event, 'raft.role-changed') &&
+      isOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'leader' &&
       isHarmed(record, record.event, focus) &&
       record.event,
@@ -93,7 +97,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   asks: {
     when: (focus) => focus.isOf(...ELECTIONS),
     begins: (record, focus) =>
-      is(record.event, 'raft.role-changed') &&
+      isOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'candidate' &&
       isHarmed(record, record.event, focus) &&
       record.event,
@@ -103,7 +107,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   uncommitted: {
     when: (focus) => focus.isOf(...LEASES),
     begins: ({ event }, focus) =>
-      is(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
+      isOfKind(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
     ends: (record, bar) =>
       dies(record, bar) ||
       inRegion(record, bar, 'raft.role-changed') ||
@@ -114,16 +118,16 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   'leads-pd': {
     bringsLane: true,
     when: (focus) => focus.isOf('tso-'),
-    begins: ({ event }) => is(event, 'pd.elected') && event.cluster === 'upstream' && event,
+    begins: ({ event }) => isOfKind(event, 'pd.elected') && event.cluster === 'upstream' && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && is(record.event, 'pd.stepped-down')),
+      dies(record, bar) || (record.by === bar.lane && isOfKind(record.event, 'pd.stepped-down')),
   },
   owner: {
     bringsLane: true,
     when: (focus) => focus.isOf('owner-writes'),
-    begins: ({ event }) => is(event, 'owner.elected') && event,
+    begins: ({ event }) => isOfKind(event, 'owner.elected') && event,
     ends: (record, bar) =>
-      dies(record, bar) || (record.by === bar.lane && is(record.event, 'capture.session-lost')),
+      dies(record, bar) || (record.by === bar.lane && isOfKind(record.event, 'capture.session-lost')),
   },
   replicates: {
     bringsLane: true,
@@ -131,7 +135,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
       focus.key !== '' &&
       (focus.has('span.table-state', 'capture.gone') || (focus.hasCopies && focus.has('process.paused'))),
     begins: ({ event }, focus) =>
-      is(event, 'span.table-state') &&
+      isOfKind(event, 'span.table-state') &&
       event.state === 'Replicating' &&
       hasKey(event.span, focus.key) &&
       isOfHarmedFeed(event, focus) &&
@@ -139,7 +143,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     ends: (record, bar) =>
       dies(record, bar) ||
       (record.by === bar.lane &&
-        is(record.event, 'span.table-state') &&
+        isOfKind(record.event, 'span.table-state') &&
         record.event.span === bar.event.span &&
         record.event.changefeed === bar.event.changefeed &&
         record.event.state !== 'Replicating'),
@@ -148,8 +152,8 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     when: (focus) => focus.has('process.paused', 'capture.gone', 'span.table-state'),
     // An etcd session is drawn only if it expires while its capture is still alive.
     begins: ({ by, n, event }, { past }) =>
-      is(event, 'capture.registered') &&
-      is(
+      isOfKind(event, 'capture.registered') &&
+      isOfKind(
         past.find((later) => later.n > n && (expires(later, by) || dies(later, { lane: by })))?.event ??
           event,
         'etcd.lease-expired',
@@ -161,13 +165,14 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     when: () => true,
     begins: onCard('process.crashed'),
     lane: ({ process }) => process,
-    ends: ({ event }, bar) => is(event, 'process.started') && event.process === bar.lane,
+    ends: ({ event }, bar) => isOfKind(event, 'process.started') && event.process === bar.lane,
   },
   frozen: {
     when: () => true,
     begins: onCard('process.paused'),
     lane: ({ process }) => process,
-    ends: ({ event }, bar) => is(event, 'process.resumed', 'process.crashed') && event.process === bar.lane,
+    ends: ({ event }, bar) =>
+      isOfKind(event, 'process.resumed', 'process.crashed') && event.process === bar.lane,
   },
   fault: {
     when: () => true,
@@ -178,7 +183,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
       return ends.find((end) => end === card?.process) ?? ends.find((end) => lanes.has(end)) ?? ends[0] ?? '';
     },
     bringsLane: true,
-    ends: ({ event }, bar) => is(event, 'fault.healed') && event.id === bar.event.id,
+    ends: ({ event }, bar) => isOfKind(event, 'fault.healed') && event.id === bar.event.id,
   },
   splitting: {
     when: (focus) => focus.has('region.split-proposed'),
@@ -192,7 +197,9 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   merging: {
     when: (focus) => focus.has('region.merge-prepared', 'region.merge-rolled-back'),
     begins: (record, focus) =>
-      is(record.event, 'region.merge-prepared') && isHarmed(record, record.event, focus) && record.event,
+      isOfKind(record.event, 'region.merge-prepared') &&
+      isHarmed(record, record.event, focus) &&
+      record.event,
     ends: (record, bar) =>
       inRegion(record, bar, 'region.merge-rolled-back', 'region.destroyed', 'region.merge-prepared'),
   },
@@ -216,7 +223,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     bringsLane: true,
     when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
     begins: (record, focus) =>
-      is(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
+      isOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
     ends: (record, bar) =>
       dies(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
   },
@@ -224,7 +231,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     bringsLane: true,
     when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
     begins: (record, focus) =>
-      is(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
+      isOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
     ends: (record, bar) => dies(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
   },
   closed: { when: (focus) => focus.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
@@ -232,59 +239,64 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
     when: (focus) => focus.isOf(...LOSSES) && !focus.hasCopies,
     begins: upstreamWrite,
     ends: ({ event }, { event: { key, ts } }) =>
-      (is(event, ...WRITES) && event.key === key && event.sourceTs === ts) ||
-      (is(event, ...ARRIVALS) && event.keys.some((each, i) => each === key && event.tss[i] === ts)),
+      (isOfKind(event, ...WRITE_KINDS) && event.key === key && event.sourceTs === ts) ||
+      (isOfKind(event, ...TARGET_WRITE_KINDS) &&
+        event.keys.some((each, i) => each === key && event.tss[i] === ts)),
   },
   'not-sent': {
     when: (focus) => focus.has('cdc.sent') && !focus.isOf(...LOSSES) && !focus.has('cdc.error'),
     begins: upstreamWrite,
     ends: ({ event }, bar) =>
-      is(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
+      isOfKind(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
   },
   stamped: {
     when: (focus) => focus.has('raw.stamped'),
     begins: ({ by, event }, { events, lanes }) =>
-      is(event, 'raw.stamped') &&
+      isOfKind(event, 'raw.stamped') &&
       lanes.has(by) &&
       events.some((each) => 'request' in each && each.request === event.request) &&
       event,
     ends: (record, bar) =>
       dies(record, bar) ||
       (record.by === bar.lane &&
-        is(record.event, 'raw.proposed', 'raw.refused') &&
+        isOfKind(record.event, 'raw.proposed', 'raw.refused') &&
         record.event.request === bar.event.request),
   },
   request: {
     when: (focus) => focus.has('client.invoked'),
     begins: onCard('client.invoked'),
     ends: ({ event }, bar) =>
-      is(event, 'client.acked', 'client.failed', 'client.unknown') && event.request === bar.event.request,
+      isOfKind(event, 'client.acked', 'client.failed', 'client.unknown') &&
+      event.request === bar.event.request,
   },
   lock: {
     when: (focus) => focus.has('txn.prewrite-proposed', 'txn.locked'),
     begins: onCard('txn.prewrite-proposed', 'txn.locked'),
-    ends: (record, bar) => releases(record, bar.event) || losesLock(record, bar),
+    ends: (record, bar) => releasesLock(record, bar.event) || losesLock(record, bar),
   },
 };
 
-export function releases({ event }: TraceRecord, { key, startTs }: StateEvents['lock']): boolean {
+export function releasesLock({ event }: TraceRecord, { key, startTs }: StateEvents['lock']): boolean {
   return (
-    is(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
+    isOfKind(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
     event.startTs === startTs &&
     event.key === key
   );
 }
 
-export function losesLock(record: TraceRecord, bar: Open<'lock'>): boolean {
+export function losesLock(record: TraceRecord, bar: OpenBar<'lock'>): boolean {
   const isInMemory = bar.event.kind === 'txn.locked' && bar.event.kept === 'memory';
   return isInMemory && (dies(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
 }
 
 function expires({ event }: TraceRecord, process: ProcessId): boolean {
-  return is(event, 'etcd.lease-expired') && event.owner === process;
+  return isOfKind(event, 'etcd.lease-expired') && event.owner === process;
 }
 
-function isOfHarmedFeed({ changefeed }: { readonly changefeed: string }, { origin, past }: Focus): boolean {
+function isOfHarmedFeed(
+  { changefeed }: { readonly changefeed: string },
+  { origin, past }: HistoryScope,
+): boolean {
   const named: readonly unknown[] = origin.says;
   return (
     named.includes(changefeed) ||

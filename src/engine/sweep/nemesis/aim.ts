@@ -5,7 +5,7 @@ import { storeProcess } from '../../../engine/servers/stores.ts';
 import { byWeight, oneOf } from './chance.ts';
 
 /** The target of a nemesis move: a Region, a process, and a second process. */
-export interface Aim {
+export interface NemesisTarget {
   readonly region: RegionId;
   readonly process: ProcessId;
   /** A process that `process` talks to, used as the other end of a link. */
@@ -13,9 +13,9 @@ export interface Aim {
 }
 
 /** The context from which the nemesis draws a move. */
-export interface Scene {
+export interface NemesisContext {
   readonly frame: Frame;
-  readonly aim: Aim;
+  readonly aim: NemesisTarget;
   readonly electionUs: number;
   readonly rng: Rng;
 }
@@ -29,16 +29,16 @@ export function upstreamStores({ stores }: Frame): readonly StoreRow[] {
 }
 
 /** The targeted Region; undefined once it has been merged into another. */
-export function aimedRegion({ frame, aim }: Scene): RegionRow | undefined {
+export function targetedRegion({ frame, aim }: NemesisContext): RegionRow | undefined {
   return upstreamRegions(frame).find(({ id }) => id === aim.region);
 }
 
 /** The targeted process if it is a store, or else the leader of the targeted Region. */
-export function aimedStore(scene: Scene): StoreRow | undefined {
+export function targetedStore(scene: NemesisContext): StoreRow | undefined {
   const { frame, aim, rng } = scene;
   return (
     frame.stores.find(({ process }) => process === aim.process) ??
-    frame.stores.find(({ id }) => id === aimedRegion(scene)?.leader) ??
+    frame.stores.find(({ id }) => id === targetedRegion(scene)?.leader) ??
     oneOf(upstreamStores(frame), rng)
   );
 }
@@ -74,7 +74,7 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
 }
 
 /** Fills in the missing parts of a target. The process is more often than not the Region's leader or another of its replicas. */
-export function completeAim(given: Partial<Aim>, frame: Frame, rng: Rng): Aim {
+export function completeTarget(given: Partial<NemesisTarget>, frame: Frame, rng: Rng): NemesisTarget {
   const region = frame.regions.find(({ id }) => id === given.region) ?? busyRegion(frame, rng);
   const replicas = (region?.stores ?? []).map(storeProcess);
   const leader = region === undefined || region.leader === 0 ? undefined : storeProcess(region.leader);

@@ -35,7 +35,7 @@ export function severalOf<T>(all: readonly T[], count: number, weight: (each: T)
  * Draws a duration of whole milliseconds up to `longestUs`. Each of `octaves` powers of two is equally likely, since a race can be of any
  * length.
  */
-export function duration(longestUs: number, octaves: number, rng: Rng): number {
+export function drawDuration(longestUs: number, octaves: number, rng: Rng): number {
   const top = Math.max(1, Math.floor(longestUs / US_PER_MS / (1 << rng.below(octaves))));
   return rng.between(Math.ceil(top / 2), top) * US_PER_MS;
 }

@@ -5,14 +5,14 @@ import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
-import type { Aim } from './aim.ts';
+import type { NemesisTarget } from './aim.ts';
 
 /** A kind of trace event that shows an operation in progress, such as a split, at which the nemesis can strike. */
 export interface Cue {
   readonly name: string;
   readonly kind: TraceKind;
   /** Returns the Region and processes involved, besides the process that traced the record; null if the record does not qualify. */
-  readonly aim: (record: TraceRecord) => Partial<Aim> | null;
+  readonly aim: (record: TraceRecord) => Partial<NemesisTarget> | null;
   /** The kind of trouble that brings the event about, if a healthy run lacks it. */
   readonly needs: string | undefined;
 }
@@ -20,20 +20,21 @@ export interface Cue {
 function cue<K extends TraceKind>(
   name: string,
   kind: K,
-  aim: (event: EventOf<K>) => Partial<Aim> | null,
+  aim: (event: EventOf<K>) => Partial<NemesisTarget> | null,
   needs?: string,
 ): Cue {
   return { name, kind, needs, aim: ({ event }) => aim(event as EventOf<K>) };
 }
 
-const inRegion = ({ region }: { region: number }): Partial<Aim> => ({ region });
-const between = ({ region, to }: { region: number; to: number }): Partial<Aim> => ({
+const inRegion = ({ region }: { region: number }): Partial<NemesisTarget> => ({ region });
+const between = ({ region, to }: { region: number; to: number }): Partial<NemesisTarget> => ({
   region,
   other: storeProcess(to),
 });
 const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
   cluster === 'upstream' ? { region } : null;
-const towards = (other: ProcessId | undefined): Partial<Aim> => (other === undefined ? {} : { other });
+const towards = (other: ProcessId | undefined): Partial<NemesisTarget> =>
+  other === undefined ? {} : { other };
 
 /** Returns the cues that can occur in a run of this document. */
 export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {

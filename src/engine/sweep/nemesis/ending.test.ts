@@ -4,12 +4,12 @@ import type { Action } from '../../../model/command.ts';
 import type { TraceEvent } from '../../../model/trace.ts';
 import { nemesisTikv } from '../../../scenario/library/nemesis-tikv.ts';
 import type { Engine } from '../../api.ts';
-import { Ending } from './ending.ts';
+import { RecoverySteps } from './ending.ts';
 
-/** Lets the `Ending` act once before each of the tool's `answers`, and once after them. */
+/** Lets the `RecoverySteps` act once before each of the tool's `answers`, and once after them. */
 function carriedOut(...answers: TraceEvent['kind'][]) {
   const storage = 's3://backup/a';
-  const ending = new Ending({
+  const ending = new RecoverySteps({
     ...nemesisTikv,
     commands: [
       { at: 1, do: 'backup', storage },

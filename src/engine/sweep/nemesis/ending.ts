@@ -1,7 +1,7 @@
 import { type SimTime, US_PER_S } from '../../../model/time.ts';
 import type { TraceEvent, TraceKind } from '../../../model/trace.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
-import { endingOf } from '../../../scenario/document/ending.ts';
+import { migrationCommandsOf } from '../../../scenario/document/ending.ts';
 import type { Engine } from '../../api.ts';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
@@ -17,7 +17,7 @@ const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup
  * Carries out a script's disaster, recovery, switchover, backup and restore under the nemesis. Faults can delay a step or make its tool
  * give up, so each step waits for the one before, and is retried.
  */
-export class Ending {
+export class RecoverySteps {
   /** The script's commands other than the recovery steps. */
   readonly rest: readonly ScenarioCommand[];
   /** When the last recovery step is due; 0 if there is none. */
@@ -31,7 +31,7 @@ export class Ending {
   private awaited: TraceKind | null;
 
   constructor(scenario: ScenarioDoc) {
-    const steps = endingOf(scenario);
+    const steps = migrationCommandsOf(scenario);
     this.steps = steps;
     this.rest = scenario.commands.filter((command) => !steps.includes(command));
     this.lastAt = steps.at(-1)?.at ?? 0;

@@ -1,19 +1,19 @@
 import type { FaultKind, FaultParam } from '../../../faults/index.ts';
 import type { ActionOf } from '../../../model/command.ts';
-import type { Scene } from './aim.ts';
-import { duration, oneOf } from './chance.ts';
+import type { NemesisContext } from './aim.ts';
+import { drawDuration, oneOf } from './chance.ts';
 
 /** A delay or a clock error is between a few milliseconds and this many election timeouts. */
 const ELECTIONS_MAX = 4;
 const OCTAVES = 10;
 
 /** Draws the parameters of a fault of the catalogue, directed at the scene's target. */
-export function drawFault(kind: FaultKind, id: string, scene: Scene): ActionOf['fault'] {
+export function drawFault(kind: FaultKind, id: string, scene: NemesisContext): ActionOf['fault'] {
   const pairs = kind.params.map((param) => [param.name, valueOf(param, scene)] as const);
   return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };
 }
 
-function valueOf(param: FaultParam, { frame, aim, electionUs, rng }: Scene): string | number {
+function valueOf(param: FaultParam, { frame, aim, electionUs, rng }: NemesisContext): string | number {
   const zoneOf = (process: string): string => frame.processes.find(({ id }) => id === process)?.az ?? '';
   switch (param.type) {
     case 'az':
@@ -27,10 +27,10 @@ function valueOf(param: FaultParam, { frame, aim, electionUs, rng }: Scene): str
     case 'choice':
       return oneOf(param.choices, rng) ?? '';
     case 'duration':
-      return Math.min(param.max, duration(ELECTIONS_MAX * electionUs, OCTAVES, rng));
+      return Math.min(param.max, drawDuration(ELECTIONS_MAX * electionUs, OCTAVES, rng));
     case 'offset':
       return (
-        oneOf([-1, 1], rng) * Math.min(param.max, duration(ELECTIONS_MAX * electionUs, OCTAVES / 2, rng))
+        oneOf([-1, 1], rng) * Math.min(param.max, drawDuration(ELECTIONS_MAX * electionUs, OCTAVES / 2, rng))
       );
     case 'number':
       if (param.drawn === 'region') return oneOf([0, aim.region], rng);

@@ -1,7 +1,7 @@
 import type { Rng } from '../../../base/rng.ts';
-import { qualified } from '../../../model/catalogue.ts';
+import { qualifiedTableName } from '../../../model/catalogue.ts';
 import type { Action } from '../../../model/command.ts';
-import { hasPrecautions } from '../../../model/recovery.ts';
+import { hasSyncpointsOrRedo } from '../../../model/recovery.ts';
 import { filterAccepts } from '../../../model/table-filter.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
@@ -13,7 +13,7 @@ import { oneOf } from './chance.ts';
  */
 
 const DRAFTS = 'drafts';
-const OUTSIDE = ['!bank.old_*', `!${qualified(DRAFTS)}`];
+const OUTSIDE = ['!bank.old_*', `!${qualifiedTableName(DRAFTS)}`];
 
 const FILTERS = [
   ['bank.*', ...OUTSIDE],
@@ -35,7 +35,7 @@ export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly Change
 /** True if `action` renames a table into or out of some changefeed's filter. */
 export function crossesFilter(action: Action, { cluster }: ScenarioDoc): boolean {
   if (action.do !== 'ddl' || action.to === undefined) return false;
-  const [from, to] = [qualified(action.table), qualified(action.to)];
+  const [from, to] = [qualifiedTableName(action.table), qualifiedTableName(action.to)];
   return cluster.changefeeds.some(({ filter }) => filterAccepts(filter, from) !== filterAccepts(filter, to));
 }
 
@@ -43,12 +43,14 @@ export function crossesFilter(action: Action, { cluster }: ScenarioDoc): boolean
  * Draws renames that archive a table, replace it with a draft, or do both in one statement, as online schema change tools do. The engine
  * refuses what is impossible.
  */
-export function drawCrossing({ cluster, commands }: ScenarioDoc, rng: Rng): readonly Action[] {
+export function drawFilterRenames({ cluster, commands }: ScenarioDoc, rng: Rng): readonly Action[] {
   const table = oneOf(['journal', 'ledger'], rng);
   const archive = `old_${commands.length}`;
   const rename = (from: string, to: string): Action => ({ do: 'ddl', op: 'renameTable', table: from, to });
   const draft: Action = { do: 'ddl', op: 'createTable', table: DRAFTS };
-  const isCurable = cluster.changefeeds.every((each) => each.filter === undefined || !hasPrecautions(each));
+  const isCurable = cluster.changefeeds.every(
+    (each) => each.filter === undefined || !hasSyncpointsOrRedo(each),
+  );
   if (!isCurable) return [rename(table, archive), { ...draft, table }];
   return oneOf(
     [
@@ -61,7 +63,7 @@ export function drawCrossing({ cluster, commands }: ScenarioDoc, rng: Rng): read
 }
 
 /** Repairs changefeeds that failed with ErrSyncRenameTableFailed as that error advises: adds the old name to the filter, and resumes. */
-export function cureRenames(engine: Engine): void {
+export function repairFailedRenames(engine: Engine): void {
   const { cluster, commands } = engine.doc;
   const isFromDrafts = (each: Action) =>
     each.do === 'ddl' && each.op === 'renameTable' && each.table.split(',').includes(DRAFTS);
@@ -69,7 +71,7 @@ export function cureRenames(engine: Engine): void {
   for (const { id: changefeed, state } of engine.frame().changefeeds) {
     const rules = cluster.changefeeds.find(({ id }) => id === changefeed)?.filter;
     if (state !== 'failed' || rules === undefined) continue;
-    const filter = [...rules, qualified(DRAFTS)].join(',');
+    const filter = [...rules, qualifiedTableName(DRAFTS)].join(',');
     if (engine.act({ do: 'updateChangefeed', changefeed, filter }).ok)
       engine.act({ do: 'resumeChangefeed', changefeed });
   }

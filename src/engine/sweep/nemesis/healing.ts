@@ -3,7 +3,7 @@ import type { Frame } from '../../../model/frame.ts';
 import type { Engine } from '../../api.ts';
 import { streamHealing } from './streams.ts';
 
-export function putRight(engine: Engine): void {
+export function healAll(engine: Engine): void {
   for (const action of repairsOf(engine)) engine.act(action);
 }
 

@@ -8,14 +8,14 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
 import { actionOnAgent } from '../agents.ts';
-import type { Aim } from './aim.ts';
-import { completeAim, isIdle } from './aim.ts';
-import { byWeight, duration, electionUsOf, oneOf, severalOf } from './chance.ts';
-import { Ending } from './ending.ts';
+import type { NemesisTarget } from './aim.ts';
+import { completeTarget, isIdle } from './aim.ts';
+import { byWeight, drawDuration, electionUsOf, oneOf, severalOf } from './chance.ts';
+import { RecoverySteps } from './ending.ts';
 import { isFair } from './fairness.ts';
-import { crossesFilter, cureRenames, drawCrossing } from './filters.ts';
-import { undoing } from '../../../scenario/actions/undoing.ts';
-import { putRight, repairsOf } from './healing.ts';
+import { crossesFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
+import { inverseAction } from '../../../scenario/actions/undoing.ts';
+import { healAll, repairsOf } from './healing.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
 import { drawDdl } from './schemas.ts';
@@ -23,9 +23,9 @@ import { streamTrouble } from './streams.ts';
 import type { Swarm } from './swarm.ts';
 import { drawSwarm } from './swarm.ts';
 import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
-import { varied } from './varied.ts';
-import type { Branch, Reached, SometimesId } from '../../../model/sometimes.ts';
-import { endingOf } from '../../../scenario/document/ending.ts';
+import { drawVariedScenario } from './varied.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../model/sometimes.ts';
+import { migrationCommandsOf } from '../../../scenario/document/ending.ts';
 import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
 
 /** The most draws made in search of a move that is possible. */
@@ -43,7 +43,7 @@ const ENDING_GAP_US = 200 * US_PER_MS;
 const STREAM_GAP_US = 900 * US_PER_MS;
 
 /** Injects random actions into a run until `untilUs`, and then heals it. */
-export interface Troublemaker {
+export interface FaultInjector {
   readonly untilUs: SimTime;
   readonly nextAt: SimTime;
   /** True while it waits for a trace record, so that the next queue item may bring `nextAt` forward. */
@@ -62,14 +62,14 @@ interface Task {
  * Injects faults and operations at random moments, and at moments that the trace shows to be delicate. It knows no rule and no check. It
  * acts through the engine, so its moves become timed commands of the document, and a link replays them all.
  */
-export class Nemesis implements Troublemaker {
+export class Nemesis implements FaultInjector {
   /** The document with the load and settings that this seed has drawn. */
   readonly scenario: ScenarioDoc;
   /** The names of what this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
   readonly names: readonly string[];
   /** The faults that the nemesis has injected into stores while they relayed entries. */
   readonly toAgents: string[] = [];
-  readonly ending: Ending;
+  readonly ending: RecoverySteps;
   private readonly rng: Rng;
   private readonly swarm: Swarm;
   private readonly electionUs: number;
@@ -77,11 +77,11 @@ export class Nemesis implements Troublemaker {
   private readonly agenda: Task[] = [];
   /** The cues being waited for. A cue that has occurred is ignored for a while, or a frequent one would take every move. */
   private watched: Swarm['cues'] = [];
-  private focus: Aim | null = null;
+  private focus: NemesisTarget | null = null;
   private lasting = 0;
   private faults: number;
   /** How often the nemesis has struck at each coverage point; null while it does not strike at them. */
-  private struck: Map<SometimesId, number> | null = null;
+  private struck: Map<CoveragePointId, number> | null = null;
   private isLost = false;
   /** The commit or rollback statements of the nemesis's named transactions that have not been sent yet. */
   private readonly unended: Action[] = [];
@@ -93,17 +93,19 @@ export class Nemesis implements Troublemaker {
   constructor(
     private readonly given: ScenarioDoc,
     asGiven = false,
-    branch?: Branch,
-    private readonly rare: readonly SometimesId[] = [],
+    branch?: TrialBranchPoint,
+    private readonly rare: readonly CoveragePointId[] = [],
   ) {
     const rng = Rng.fromSeed(given.seed).fork(
       `nemesis/${given.id}${branch === undefined ? '' : `/${branch.salt}`}`,
     );
-    this.ending = new Ending(given);
+    this.ending = new RecoverySteps(given);
     const swarm = drawSwarm(given, rng.fork('swarm'), this.ending.lastAt, branch);
     const { theme, downstream, fromUs } = swarm;
     const { scenario, names } =
-      asGiven || branch !== undefined ? { scenario: given, names: [] } : varied(given, swarm, rng);
+      asGiven || branch !== undefined
+        ? { scenario: given, names: [] }
+        : drawVariedScenario(given, swarm, rng);
     this.scenario = { ...scenario, commands: this.ending.rest };
     this.names = [
       ...new Set([theme ?? [], downstream ?? [], swarm.troubles].flat().map(({ name }) => name)),
@@ -121,7 +123,7 @@ export class Nemesis implements Troublemaker {
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
     for (const each of [theme ?? [], downstream ?? []].flat()) this.round(each, fromUs);
-    for (const { at } of endingOf(given)) this.plan(at, (engine) => this.ending.act(engine));
+    for (const { at } of migrationCommandsOf(given)) this.plan(at, (engine) => this.ending.act(engine));
     if (!this.ending.isOver) this.repeat(ENDING_GAP_US, (engine) => this.ending.act(engine), 0);
     if (given.cluster.streaming !== undefined)
       this.repeat(STREAM_GAP_US, (engine) => {
@@ -156,14 +158,14 @@ export class Nemesis implements Troublemaker {
   heal(engine: Engine): void {
     this.watched = [];
     this.struck = null;
-    putRight(engine);
-    cureRenames(engine);
+    healAll(engine);
+    repairFailedRenames(engine);
     for (const action of this.unended.splice(0)) engine.act(action);
     this.ending.act(engine);
   }
 
   /** Call at each hit of a coverage point. Many points lie between two durable steps, so the nemesis strikes at once. */
-  onMark({ mark, process, region, at }: Reached): void {
+  onMark({ mark, process, region, at }: CoverageHit): void {
     const times = this.struck?.get(mark) ?? 0;
     const isRare = this.rare.includes(mark);
     if (
@@ -183,7 +185,7 @@ export class Nemesis implements Troublemaker {
     this.ending.observe(record.event);
     // A disaster is at its worst while writes are in flight to the target.
     if (record.event.kind === 'sink.sent' && this.ending.isDisasterNear(record.at) && this.rng.chance(1, 4))
-      this.plan(record.at + duration(this.electionUs / 8, 5, this.rng), (engine) =>
+      this.plan(record.at + drawDuration(this.electionUs / 8, 5, this.rng), (engine) =>
         this.ending.strikeDisaster(engine),
       );
     if (record.event.kind === 'command.applied' && record.event.action === 'disaster') this.isLost = true;
@@ -198,22 +200,23 @@ export class Nemesis implements Troublemaker {
         : { ...seen, process: record.by };
     this.watched = this.watched.filter((each) => each !== cue);
     // Strike at once, or about one message or disk write later.
-    const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
+    const at =
+      record.at + oneOf([0, 0, rng.below(US_PER_MS), drawDuration(this.electionUs / 32, 4, rng)], rng);
     const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
     this.plan(at, (engine) => {
       if (theme === undefined) return this.trouble(engine, aim);
       const frame = engine.frame();
-      const busy = completeAim(isIdle(frame, aim.region) ? {} : aim, frame, rng);
-      this.play(engine, theme.move, frame, busy, duration(this.electionUs / 2, 3, rng));
+      const busy = completeTarget(isIdle(frame, aim.region) ? {} : aim, frame, rng);
+      this.play(engine, theme.move, frame, busy, drawDuration(this.electionUs / 2, 3, rng));
     });
     const restUs = theme === undefined ? 4 * swarm.gapUs : this.electionUs;
-    this.plan(at + duration(restUs, 2, rng), () => {
+    this.plan(at + drawDuration(restUs, 2, rng), () => {
       this.watched = [...this.watched, cue];
     });
   }
 
   /** Strikes at `aim` with a crash, a schema change, the script's disaster ahead of its time, or one of the seed's kinds of trouble. */
-  private strikeAt(engine: Engine, aim: Partial<Aim>): void {
+  private strikeAt(engine: Engine, aim: Partial<NemesisTarget>): void {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
@@ -227,7 +230,7 @@ export class Nemesis implements Troublemaker {
         engine,
         outage,
         victim,
-        rng.chance(1, 2) ? this.lengthOf() : duration(2 * this.electionUs, 1, rng),
+        rng.chance(1, 2) ? this.lengthOf() : drawDuration(2 * this.electionUs, 1, rng),
       );
     else this.trouble(engine, aim);
   }
@@ -236,15 +239,15 @@ export class Nemesis implements Troublemaker {
    * Plans the first strike of a branch. Whatever was broken at that moment is repaired some time later, as it would have been in the
    * replayed run.
    */
-  private planBranch({ at, process, region, salt }: Branch): void {
+  private planBranch({ at, process, region, salt }: TrialBranchPoint): void {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
       engine.act({ do: 'reroll', salt });
       const repairs = repairsOf(engine);
-      this.plan(at + duration(2 * this.electionUs, 5, this.rng), (later) => {
+      this.plan(at + drawDuration(2 * this.electionUs, 5, this.rng), (later) => {
         for (const action of repairs) later.act(action);
       });
-      this.focus = completeAim(aim, engine.frame(), this.rng);
+      this.focus = completeTarget(aim, engine.frame(), this.rng);
       if (this.rng.chance(3, 4)) this.strikeAt(engine, aim);
     });
   }
@@ -267,19 +270,19 @@ export class Nemesis implements Troublemaker {
    */
   private round(theme: Trouble, after: SimTime): void {
     const { rng, electionUs } = this;
-    this.plan(after + duration(electionUs / 2, 2, rng), (engine) => {
+    this.plan(after + drawDuration(electionUs / 2, 2, rng), (engine) => {
       // A capture must also survive a short outage, which costs it messages but not its lease.
       const lastsUs =
         theme.outlastsElection === true && (theme.isDownstream !== true || rng.chance(1, 2))
           ? this.lengthOf(theme)
-          : (this.longOne() ?? duration(electionUs, 2, rng));
+          : (this.longOne() ?? drawDuration(electionUs, 2, rng));
       const isPlayed = this.attempt(engine, theme, this.focused(engine.frame()), lastsUs);
       this.round(theme, engine.at + (isPlayed ? lastsUs : 0));
     });
   }
 
   /** Returns the target of the next move. A focused seed keeps its Region for as long as that exists and is in use. */
-  private focused(frame: Frame): Partial<Aim> {
+  private focused(frame: Frame): Partial<NemesisTarget> {
     // After a disaster only the downstream cluster, the targets and the tools are left.
     if (this.isLost) {
       const living = frame.processes.filter(({ health, kind }) => health === 'up' && kind !== 'client');
@@ -288,7 +291,7 @@ export class Nemesis implements Troublemaker {
     }
     if (!this.swarm.isFocused) return {};
     if (this.focus === null || isIdle(frame, this.focus.region))
-      this.focus = completeAim({}, frame, this.rng);
+      this.focus = completeTarget({}, frame, this.rng);
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
 
@@ -296,7 +299,7 @@ export class Nemesis implements Troublemaker {
    * Plays one of the seed's kinds of trouble. A targeted move may exceed the limit of simultaneous moves by one, because its moment does
    * not come again.
    */
-  private trouble(engine: Engine, aimed?: Partial<Aim>): void {
+  private trouble(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
     const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
     const kinds = swarm.troubles.filter(({ isOperation }) => !isFull || isOperation === true);
@@ -327,18 +330,18 @@ export class Nemesis implements Troublemaker {
     this.repeat(this.lengthUs / 2, (engine) => this.changeSchema(engine, tables));
     if (changefeeds.every(({ filter }) => filter === undefined)) return;
     this.repeat(this.lengthUs, (engine) => {
-      for (const action of drawCrossing(engine.doc, this.rng)) engine.act(action);
+      for (const action of drawFilterRenames(engine.doc, this.rng)) engine.act(action);
     });
-    this.repeat(this.electionUs, cureRenames);
+    this.repeat(this.electionUs, repairFailedRenames);
   }
 
   /**
    * Plans named transactions in half of the seeds with a pessimistic bank. None are planned with a switchover, which is refused while one
    * is open.
    */
-  private planNamedTxns(rng: Rng, branch?: Branch): void {
+  private planNamedTxns(rng: Rng, branch?: TrialBranchPoint): void {
     const bank = firstBank(this.scenario);
-    const isSwitchedOver = endingOf(this.given).some((command) => command.do === 'switchover');
+    const isSwitchedOver = migrationCommandsOf(this.given).some((command) => command.do === 'switchover');
     if (bank?.mode !== 'pessimistic' || isSwitchedOver || rng.chance(1, 2)) return;
     for (let left = rng.between(1, 6); left > 0; left--) {
       const statements = drawNamedTxn(`n${branch?.salt ?? 0}-${left}`, bank, rng);
@@ -350,25 +353,25 @@ export class Nemesis implements Troublemaker {
           if (ok && action === statements[0]) this.unended.push(...statements.slice(-1));
           if (ok && isLast) this.unended.splice(this.unended.indexOf(action), 1);
         });
-        at += duration(2 * this.electionUs, 8, rng);
+        at += drawDuration(2 * this.electionUs, 8, rng);
       }
     }
   }
 
   /** Plays a kind of trouble, and plans the moves that accompany it. Returns false if it was not possible. */
-  private attempt(engine: Engine, kind: Trouble, given: Partial<Aim>, lastsUs: number): boolean {
+  private attempt(engine: Engine, kind: Trouble, given: Partial<NemesisTarget>, lastsUs: number): boolean {
     const frame = engine.frame();
-    const aim = completeAim(given, frame, this.rng);
+    const aim = completeTarget(given, frame, this.rng);
     const isPlayed = this.play(engine, kind.move, frame, aim, lastsUs);
     if (isPlayed) this.followUp(kind, aim, engine.at, lastsUs);
     return isPlayed;
   }
 
-  private followUp(kind: Trouble, aim: Aim, now: SimTime, lastsUs: number): void {
+  private followUp(kind: Trouble, aim: NemesisTarget, now: SimTime, lastsUs: number): void {
     const { rng } = this;
     const { meanwhile } = kind;
     const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
-    const soon = () => now + duration(lastsUs, 4, rng);
+    const soon = () => now + drawDuration(lastsUs, 4, rng);
     // Most bugs need two or three faults in one place.
     if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
     const { tables } = this.scenario.cluster;
@@ -379,7 +382,7 @@ export class Nemesis implements Troublemaker {
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
         // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
-        const at = rng.chance(1, 3) ? completeAim({ process: aim.process }, frame, rng) : aim;
+        const at = rng.chance(1, 3) ? completeTarget({ process: aim.process }, frame, rng) : aim;
         for (let draw = 0; draw < DRAWS_MAX; draw++)
           if (this.play(engine, meanwhile, frame, at, this.lengthOf())) return;
       });
@@ -387,10 +390,10 @@ export class Nemesis implements Troublemaker {
 
   private lengthOf(kind?: Trouble): number {
     const { rng, electionUs } = this;
-    if (kind?.outlastsElection === true) return duration(LASTS_ELECTIONS * electionUs, 1, rng);
+    if (kind?.outlastsElection === true) return drawDuration(LASTS_ELECTIONS * electionUs, 1, rng);
     const longestUs = Math.min(LASTS_ELECTIONS * electionUs, this.lengthUs);
-    if (kind?.meanwhile === undefined) return duration(longestUs, LASTS_OCTAVES, rng);
-    return this.longOne() ?? duration(longestUs, LONG_OCTAVES, rng);
+    if (kind?.meanwhile === undefined) return drawDuration(longestUs, LASTS_OCTAVES, rng);
+    return this.longOne() ?? drawDuration(longestUs, LONG_OCTAVES, rng);
   }
 
   /** Now and then returns a duration long enough for leases to expire and retries to give up; otherwise null. */
@@ -404,7 +407,7 @@ export class Nemesis implements Troublemaker {
   }
 
   /** Carries out a move and plans its end. Returns false if none of its actions was possible. */
-  private play(engine: Engine, move: Move, frame: Frame, aim: Aim, lastsUs: number): boolean {
+  private play(engine: Engine, move: Move, frame: Frame, aim: NemesisTarget, lastsUs: number): boolean {
     const { rng, electionUs } = this;
     if (!this.ending.isPrepared) return false;
     const done = move({ frame, aim, electionUs, rng })
@@ -413,7 +416,7 @@ export class Nemesis implements Troublemaker {
       .filter((action) => engine.act(action).ok);
     if (done.length === 0) return false;
     this.toAgents.push(...new Set(done.flatMap((action) => actionOnAgent(action, frame) ?? [])));
-    const ends = done.flatMap((action) => undoing(action) ?? []);
+    const ends = done.flatMap((action) => inverseAction(action) ?? []);
     if (ends.length > 0) {
       this.lasting++;
       this.plan(engine.at + lastsUs, (later) => {

@@ -5,7 +5,7 @@ import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/docum
 import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
 import { hasReaders } from '../../../scenario/workloads/traits.ts';
 import { electionUsOf, oneOf } from './chance.ts';
-import type { Need } from './troubles.ts';
+import type { ThemeNeed } from './troubles.ts';
 
 /** The number of operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;
@@ -26,7 +26,7 @@ const [SHARED, READERS] = ['shared-keys', 'readers'];
 export function drawLoad(
   scenario: ScenarioDoc,
   lengthUs: number,
-  needs: readonly Need[],
+  needs: readonly ThemeNeed[],
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
   const given = scenario.workload;
@@ -122,7 +122,7 @@ export function drawLoad(
 /** For a scenario with both transactions and raw keys, draws the one kind of workload that runs; null if all run. */
 function drawOnlyKind(
   { workload, commands }: ScenarioDoc,
-  needs: readonly Need[],
+  needs: readonly ThemeNeed[],
   rng: Rng,
 ): 'bank' | 'mixed' | null {
   const hasBoth =

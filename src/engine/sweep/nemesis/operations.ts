@@ -1,21 +1,21 @@
 import type { Action } from '../../../model/command.ts';
 import { PD_SCHEDULERS } from '../../../model/settings/pd.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import type { Scene } from './aim.ts';
-import { aimedRegion, aimedStore, upstreamRegions, upstreamStores } from './aim.ts';
+import type { NemesisContext } from './aim.ts';
+import { targetedRegion, targetedStore, upstreamRegions, upstreamStores } from './aim.ts';
 import { oneOf } from './chance.ts';
 
 /* The actions of an operator. Each function lists what could be done in a scene, and the nemesis picks one that is possible. */
 
-export function transfers(scene: Scene): readonly Action[] {
-  const row = aimedRegion(scene);
+export function transfers(scene: NemesisContext): readonly Action[] {
+  const row = targetedRegion(scene);
   if (row === undefined) return [];
   return row.stores
     .filter((store) => store !== row.leader)
     .map((store) => ({ do: 'transferLeader', region: row.id, store }));
 }
 
-export function splits({ aim: { region } }: Scene): readonly Action[] {
+export function splits({ aim: { region } }: NemesisContext): readonly Action[] {
   return [{ do: 'splitRegion', region }];
 }
 
@@ -23,7 +23,7 @@ export function splits({ aim: { region } }: Scene): readonly Action[] {
  * Lists merges with either neighbour, in either direction. If their replicas are on different stores, also a move of one, which PD would do
  * first.
  */
-export function merges({ frame, aim: { region } }: Scene): readonly Action[] {
+export function merges({ frame, aim: { region } }: NemesisContext): readonly Action[] {
   const all = upstreamRegions(frame);
   const at = all.findIndex(({ id }) => id === region);
   const own = all[at];
@@ -42,8 +42,8 @@ export function merges({ frame, aim: { region } }: Scene): readonly Action[] {
   });
 }
 
-export function replicaChanges(scene: Scene): readonly Action[] {
-  const row = aimedRegion(scene);
+export function replicaChanges(scene: NemesisContext): readonly Action[] {
+  const row = targetedRegion(scene);
   if (row === undefined) return [];
   const { id: region, stores } = row;
   const from = oneOf(stores, scene.rng) ?? 0;
@@ -58,9 +58,9 @@ export function replicaChanges(scene: Scene): readonly Action[] {
   ];
 }
 
-export function pdOrders(scene: Scene): readonly Action[] {
+export function pdOrders(scene: NemesisContext): readonly Action[] {
   const { frame, aim, electionUs, rng } = scene;
-  const store = aimedStore(scene)?.id ?? 0;
+  const store = targetedStore(scene)?.id ?? 0;
   // Never switch the joint-state checker, without which a Region would stay in a joint configuration forever.
   const name =
     oneOf(
@@ -78,8 +78,8 @@ export function pdOrders(scene: Scene): readonly Action[] {
   ];
 }
 
-export function storeChanges(scene: Scene): readonly Action[] {
-  const row = aimedStore(scene);
+export function storeChanges(scene: NemesisContext): readonly Action[] {
+  const row = targetedStore(scene);
   if (row?.cluster !== 'upstream') return [];
   // A new store takes the address of one that has left, if there is one.
   const left = scene.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
@@ -93,7 +93,7 @@ export function storeChanges(scene: Scene): readonly Action[] {
 }
 
 /** Lists operations on a changefeed. It never creates another, which would be a second writer of the same keys. */
-export function changefeedOrders({ frame, rng }: Scene): readonly Action[] {
+export function changefeedOrders({ frame, rng }: NemesisContext): readonly Action[] {
   const drawn = oneOf(frame.changefeeds, rng);
   const capture = oneOf(frame.captures, rng)?.process;
   if (drawn === undefined || capture === undefined) return [];

@@ -1,7 +1,7 @@
 import type { Action, ActionOf } from '../../../model/command.ts';
 import type { ProcessRow } from '../../../model/frame.ts';
-import type { Scene } from './aim.ts';
-import { duration, oneOf } from './chance.ts';
+import type { NemesisContext } from './aim.ts';
+import { drawDuration, oneOf } from './chance.ts';
 
 /*
  * Faults between a caller and a service that it depends on. A link drawn among all processes seldom carries anything, and a service with
@@ -34,11 +34,15 @@ export const isTarget: Role = ({ kind, cluster }) =>
  * Returns faults between a caller and every member of a service. Either answers are lost, so that the caller repeats what is already done,
  * or messages arrive long after the caller has moved on.
  */
-function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isService: Role): readonly Action[] {
+function silence(
+  { frame, aim, electionUs, rng }: NemesisContext,
+  isCaller: Role,
+  isService: Role,
+): readonly Action[] {
   const callers = frame.processes.filter(isCaller);
   const caller = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
   if (caller === undefined) return [];
-  const addUs = duration(4 * electionUs, 4, rng);
+  const addUs = drawDuration(4 * electionUs, 4, rng);
   const faultOf = oneOf<(service: string) => Pick<ActionOf['fault'], 'fault' | 'with'>>(
     [
       (from) => ({ fault: 'cut-link', with: { from, to: caller, ways: 'one' } }),
@@ -55,7 +59,7 @@ function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isServi
 }
 
 /** Makes connections between and within all zones break now and then. That loses single messages at moments that no cue covers. */
-export function flakyNetwork({ frame, rng }: Scene): readonly Action[] {
+export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] {
   const zones = [...new Set(frame.processes.map(({ az }) => `az:${az}`))];
   const lossPpm = oneOf([3_000, 10_000, 30_000], rng);
   return zones.flatMap((from, i) =>
@@ -65,17 +69,17 @@ export function flakyNetwork({ frame, rng }: Scene): readonly Action[] {
   );
 }
 
-export const silentTarget = (scene: Scene) => silence(scene, isCapture, isTarget);
+export const silentTarget = (scene: NemesisContext) => silence(scene, isCapture, isTarget);
 
 /** Cuts a capture off so that it loses its lease, its owner, or both. */
-export const cutOffCapture = (scene: Scene) =>
+export const cutOffCapture = (scene: NemesisContext) =>
   silence(
     scene,
     isCapture,
     oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], scene.rng),
   );
 
-export function silentService(scene: Scene): readonly Action[] {
+export function silentService(scene: NemesisContext): readonly Action[] {
   const [caller, service] = oneOf(CALLS, scene.rng);
   return silence(scene, upstream(caller), upstream(service));
 }

@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { Action } from '../../../model/command.ts';
 import type { StreamRow } from '../../../model/streaming/rows.ts';
-import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../../model/streaming/spec.ts';
+import { DEFAULT_VIEW, QUERY_POLICIES, COMMIT_SCOPES } from '../../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import type { Frame } from '../../../model/frame.ts';
 
@@ -59,7 +59,7 @@ function clusterTrouble(
       ),
     ];
   };
-  const read = () => [sql(`SET query_policy = '${one(POLICIES)}'`), sql(query())];
+  const read = () => [sql(`SET query_policy = '${one(QUERY_POLICIES)}'`), sql(query())];
   const settings = [
     `barrier_interval_ms = ${one([200, 500, 1_000])}`,
     `checkpoint_frequency = ${one([1, 2, 3])}`,
@@ -75,7 +75,7 @@ function clusterTrouble(
     read,
     () => [sql(`DROP MATERIALIZED VIEW ${view}${rng.below(4) === 0 ? ' CASCADE' : ''}`)],
     () => [sql(`ALTER SYSTEM SET ${one(settings)}`)],
-    () => [sql(`ALTER SYSTEM SET ${isAlone ? `scope = ${one(SCOPES)}` : one(settings)}`)],
+    () => [sql(`ALTER SYSTEM SET ${isAlone ? `scope = ${one(COMMIT_SCOPES)}` : one(settings)}`)],
     () => [sql(one(['FLUSH', 'RECOVER', 'SHOW JOBS']))],
     () => [{ do: 'slowView', view, rowUs: one([5, 30, 150]) * US_PER_MS, stream }],
     () => [{ do: 'failActor', view, stream }],

@@ -8,7 +8,7 @@ import type { Cue } from './cues.ts';
 import { cuesOf } from './cues.ts';
 import type { Trouble } from './troubles.ts';
 import { hasTargetServer, troublesOf } from './troubles.ts';
-import { type Branch, SOMETIMES_IDS, type SometimesId } from '../../../model/sometimes.ts';
+import { type TrialBranchPoint, COVERAGE_POINT_IDS, type CoveragePointId } from '../../../model/sometimes.ts';
 
 /** Faults begin at this time, when the cluster has elected its leaders. */
 const FROM_US = 600 * US_PER_MS;
@@ -50,7 +50,7 @@ export interface Swarm {
   readonly troubles: readonly Trouble[];
   readonly cues: readonly Cue[];
   /** The coverage points at which the nemesis strikes. */
-  readonly marks: ReadonlySet<SometimesId>;
+  readonly marks: ReadonlySet<CoveragePointId>;
   /** The mean time between moves. */
   readonly gapUs: number;
   /** How many moves may be in effect at once. With more, the cluster would make no progress at all. */
@@ -106,7 +106,7 @@ function drawLength(
 }
 
 /** Draws what a seed concentrates on. `endingAt` is when the last step of the script's recovery is due, or 0 if it has none. */
-export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: Branch): Swarm {
+export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: TrialBranchPoint): Swarm {
   const every = troublesOf(scenario);
   const downstream = downstreamOf(every, rng.fork('downstream'));
   // Mostly test only the downstream side if there is a target server: every trial tests the cluster, but only a few have such a sink.
@@ -157,7 +157,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     downstream,
     isDownstreamOnly,
     marks: new Set(
-      ofMarks.chance(1, 2) ? SOMETIMES_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
+      ofMarks.chance(1, 2) ? COVERAGE_POINT_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
     ),
     troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
     cues: [...new Set([...ofTheme, ...cues])],

@@ -5,9 +5,9 @@ import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import { errorsOf } from '../../../model/target-errors.ts';
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import type { Scene } from './aim.ts';
-import { aimedRegion, aimedStore } from './aim.ts';
-import { duration, oneOf } from './chance.ts';
+import type { NemesisContext } from './aim.ts';
+import { targetedRegion, targetedStore } from './aim.ts';
+import { drawDuration, oneOf } from './chance.ts';
 import { drawFault } from './faults.ts';
 import {
   changefeedOrders,
@@ -21,10 +21,15 @@ import {
 import { cutOffCapture, flakyNetwork, isTarget, silentService, silentTarget } from './silence.ts';
 
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
-export type Move = (scene: Scene) => readonly Action[];
+export type Move = (scene: NemesisContext) => readonly Action[];
 
 /** A load, or a variation of the settings, without which a kind of trouble seldom has any effect. */
-export type Need = 'raw keys' | 'transactions' | 'short logs' | 'patient clients' | 'frequent resolved ts';
+export type ThemeNeed =
+  | 'raw keys'
+  | 'transactions'
+  | 'short logs'
+  | 'patient clients'
+  | 'frequent resolved ts';
 
 /** A kind of fault or operation that the nemesis can inject. Each seed uses a few. */
 export interface Trouble {
@@ -37,7 +42,7 @@ export interface Trouble {
   /** If set, the move lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
   /** If set, this trouble can be a seed's theme, and the seed then mostly has this load and these settings. */
-  readonly asTheme?: readonly Need[];
+  readonly asTheme?: readonly ThemeNeed[];
   /**
    * The cues at which this trouble also begins when it is the theme. A fault that is already active often keeps an operation from starting
    * at all.
@@ -50,7 +55,7 @@ export interface Trouble {
 }
 
 const anyOf =
-  (...lists: readonly ((scene: Scene) => readonly Action[])[]): Move =>
+  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): Move =>
   (scene) => {
     const action = oneOf(oneOf(lists, scene.rng)?.(scene) ?? [], scene.rng);
     return action === undefined ? [] : [action];
@@ -84,20 +89,20 @@ const TARGET_ERROR = must(
   'fault of targets',
 );
 
-const replicasOf = (scene: Scene) => (aimedRegion(scene)?.stores ?? []).map(storeProcess);
+const replicasOf = (scene: NemesisContext) => (targetedRegion(scene)?.stores ?? []).map(storeProcess);
 
 /** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
-const lag = ({ electionUs, rng }: Scene): number => duration(electionUs / 2, 5, rng);
+const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electionUs / 2, 5, rng);
 
 const crash: Move = ({ aim: { process } }) => [{ do: 'kill', process }];
 
 /** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
-  scene: Scene,
+  scene: NemesisContext,
   kind: string,
   more: Readonly<Record<string, number>> = {},
 ): readonly Action[] {
-  const own = aimedStore(scene)?.process ?? '';
+  const own = targetedStore(scene)?.process ?? '';
   const way = oneOf(['in', 'out', 'both'], scene.rng);
   return replicasOf(scene)
     .filter((peer) => peer !== own)
@@ -109,7 +114,7 @@ function peerLinks(
 
 const isolate: Move = (scene) => peerLinks(scene, 'cut-link');
 const depose: Move = (scene) => {
-  const leader = aimedRegion(scene)?.leader ?? 0;
+  const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
   const from = storeProcess(leader);
   return replicasOf(scene).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
@@ -118,9 +123,9 @@ const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(sc
 
 /** Slows the links to the leader, so that it is the last to learn what its followers do. */
 const slowLeader: Move = (scene) => {
-  const leader = aimedRegion(scene)?.leader ?? 0;
+  const leader = targetedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
-  const [to, addUs] = [storeProcess(leader), duration(scene.electionUs / 3, 3, scene.rng)];
+  const [to, addUs] = [storeProcess(leader), drawDuration(scene.electionUs / 3, 3, scene.rng)];
   const ways = oneOf(['one', 'one', 'both'], scene.rng);
   return replicasOf(scene).flatMap((from) =>
     from === to ? [] : [fault('slow-link', { from, to, ways, addUs })],
@@ -129,7 +134,7 @@ const slowLeader: Move = (scene) => {
 
 /** Kills or cuts off a follower, so that the others go on without it. */
 const loseFollower: Move = (scene) => {
-  const row = aimedRegion(scene);
+  const row = targetedRegion(scene);
   const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
   if (store === undefined) return [];
   return either(crash, isolate)({ ...scene, aim: { ...scene.aim, process: storeProcess(store) } });
@@ -137,14 +142,14 @@ const loseFollower: Move = (scene) => {
 
 const slowClients: Move = (scene) => {
   const from = oneOf(scene.frame.workloads, scene.rng)?.process;
-  const to = aimedStore(scene)?.process ?? '';
+  const to = targetedStore(scene)?.process ?? '';
   return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(scene) })];
 };
 
 const stallStore =
   (...lanes: readonly [string, ...string[]]): Move =>
   (scene) => [
-    fault('stall-lane', { process: aimedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
+    fault('stall-lane', { process: targetedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
   ];
 
 /**
@@ -153,7 +158,7 @@ const stallStore =
  */
 const stallScans: Move = (scene) => {
   const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
-  const addUs = duration(scene.electionUs / 16, 2, scene.rng);
+  const addUs = drawDuration(scene.electionUs / 16, 2, scene.rng);
   return replicasOf(scene).flatMap((process) => [
     fault('stall-lane', { process, lane: 'scan' }),
     ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs })]),
@@ -166,7 +171,7 @@ const stallDisks: Move = (scene) =>
     .map((process) => fault('stall-disk', { process }));
 
 const powerCut: Move = (scene) => {
-  const zone = aimedStore(scene)?.az ?? '';
+  const zone = targetedStore(scene)?.az ?? '';
   return scene.rng.chance(1, 3)
     ? [{ do: 'killAz', az: zone }]
     : replicasOf(scene).map((process) => ({ do: 'kill', process }));
@@ -238,7 +243,7 @@ const tamper: Move = ({ frame, aim, electionUs, rng }) => {
   const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
   const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
   if (flight === undefined) return [];
-  const [message, byUs] = [Math.floor(flight.id), duration(4 * electionUs, 8, rng)];
+  const [message, byUs] = [Math.floor(flight.id), drawDuration(4 * electionUs, 8, rng)];
   return [
     oneOf<Action>(
       [

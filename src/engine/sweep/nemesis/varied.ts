@@ -11,7 +11,11 @@ import type { Swarm } from './swarm.ts';
 const WITHOUT_NEEDS_ONE_IN = 8;
 
 /** Returns the document with the load, settings and filters that a seed draws, and their names. */
-export function varied(given: ScenarioDoc, { theme, untilUs, isDownstreamOnly }: Swarm, rng: Rng) {
+export function drawVariedScenario(
+  given: ScenarioDoc,
+  { theme, untilUs, isDownstreamOnly }: Swarm,
+  rng: Rng,
+) {
   const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
   const { workload, names: ofLoad } = isDownstreamOnly
     ? { workload: given.workload, names: [] }

@@ -1,7 +1,7 @@
 import type { CaptureEvent } from '../../events/capture.ts';
 import { formatTs } from '../../ts.ts';
 import type { LinesFor } from './lines.ts';
-import { fate } from './txn.ts';
+import { txnOutcomeText } from './txn.ts';
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `The lease of ${owner} expires`,
@@ -17,7 +17,7 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'puller.locks-scanned': ({ region, capture, locks, ts }) =>
     `Region ${region}: its resolved ts stands still; ${capture} finds ${locks} ${locks === 1 ? 'lock' : 'locks'} of transactions that began by ${formatTs(ts)}`,
   'puller.lock-resolved': ({ capture, key, lockTs, commitTs }) =>
-    `${capture} resolves the lock of ${key}: transaction ${formatTs(lockTs)} ${fate(commitTs)}`,
+    `${capture} resolves the lock of ${key}: transaction ${formatTs(lockTs)} ${txnOutcomeText(commitTs)}`,
   'puller.resolved': ({ changefeed, capture, span, ts }) =>
     `Changefeed ${changefeed}: on ${capture} the resolved ts of span ${span} reaches ${formatTs(ts)}`,
   'sink.sent': ({ capture, span, rows }) =>

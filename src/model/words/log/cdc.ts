@@ -1,12 +1,12 @@
 import type { CdcEvent } from '../../events/cdc.ts';
 import type { RegionId } from '../../ids.ts';
 import { formatTs } from '../../ts.ts';
-import { bytesOf, keysOf } from '../formats.ts';
+import { formatByteCount, formatKeyRange } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
 export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
-    `Region ${event.region}: ${event.capture} subscribes to ${keysOf(event)} on store ${event.store}, from ${formatTs(event.checkpointTs)}`,
+    `Region ${event.region}: ${event.capture} subscribes to ${formatKeyRange(event)} on store ${event.store}, from ${formatTs(event.checkpointTs)}`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>
     `Region ${region}: store ${store} takes a snapshot at entry ${index} for the incremental scan of request ${requestId}`,
   'cdc.initialized': ({ region, store, requestId, rows }) =>
@@ -20,7 +20,7 @@ export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.unsubscribed': ({ region, store, requestId }) =>
     `Region ${region}: request ${requestId} is no longer subscribed on store ${store}`,
   'cdc.sink-memory': ({ store, used, quota }) =>
-    `Store ${store}: ${bytesOf(used, 'bytes')} of ${bytesOf(quota, 'bytes')} wait to be sent to captures`,
+    `Store ${store}: ${formatByteCount(used, 'bytes')} of ${formatByteCount(quota, 'bytes')} wait to be sent to captures`,
   'cdc.error': ({ region, store, requestId, error }) =>
     `Region ${region}: store ${store} ends the subscription of request ${requestId}: ${error}`,
 };

@@ -1,5 +1,5 @@
 import type { ProcessEvent } from '../../events/process.ts';
-import { counted } from '../amounts.ts';
+import { countWithNoun } from '../amounts.ts';
 import type { LinesFor } from './lines.ts';
 
 export const processLines: LinesFor<ProcessEvent['kind']> = {
@@ -15,7 +15,7 @@ export const processLines: LinesFor<ProcessEvent['kind']> = {
   'net.dropped': ({ message, from, to, reason }) => `${message} from ${from} to ${to} is lost: ${reason}`,
   'net.waiting': ({ message, from, to }) => `${message} from ${from} waits: ${to} cannot be reached`,
   'net.resumed': ({ from, to, messages }) =>
-    `${from} reaches ${to} again, and delivers ${counted(messages, 'waiting message')}`,
+    `${from} reaches ${to} again, and delivers ${countWithNoun(messages, 'waiting message')}`,
   'net.connection-lost': ({ from, to }) => `The connection from ${from} to ${to} breaks`,
   'fault.began': ({ id, words }) => `Fault “${id}” begins: ${words}`,
   'fault.healed': ({ id, words }) => `Fault “${id}” is healed: ${words}`,

@@ -1,8 +1,8 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { RaftEvent } from '../../events/raft.ts';
 import type { EventOf } from '../../trace.ts';
-import type { Refusal } from '../../waits.ts';
-import { bytesOf, peerName } from '../formats.ts';
+import type { VoterRefusalReason } from '../../waits.ts';
+import { formatByteCount, peerName } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
 export const raftLines: LinesFor<RaftEvent['kind']> = {
@@ -22,7 +22,7 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.applied': ({ region, store, from, terms }) =>
     `Region ${region}: store ${store} applies ${entries(from, terms.length)}`,
   'raft.snapshot-sent': ({ region, store, to, bytes, index }) =>
-    `Region ${region}: store ${store} sends store ${to} a snapshot of ${bytesOf(bytes, 'bytes')}, up to entry ${index}`,
+    `Region ${region}: store ${store} sends store ${to} a snapshot of ${formatByteCount(bytes, 'bytes')}, up to entry ${index}`,
   'raft.snapshot-applied': ({ region, store, index }) =>
     `Region ${region}: store ${store} applies a snapshot up to entry ${index}; its log starts behind that`,
   'raft.log-compacted': ({ region, store, index }) =>
@@ -64,7 +64,7 @@ const ROUNDS = {
   rollback: 'merge rollback',
 };
 
-function because(reason: Refusal, other: number): string {
+function because(reason: VoterRefusalReason, other: number): string {
   return {
     log: `its own log, up to entry ${other}, is newer`,
     voted: `it has voted for store ${other}`,

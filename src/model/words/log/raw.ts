@@ -2,13 +2,13 @@ import type { RawEvent } from '../../events/raw.ts';
 import { formatDuration } from '../../time.ts';
 import type { EventOf } from '../../trace.ts';
 import { formatTs } from '../../ts.ts';
-import { boundary, shortValue } from '../formats.ts';
+import { formatBoundary, shortValue } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
 export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} starts ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
-    `${client} starts a scan from ${boundary(from, 'start')} to ${boundary(to, 'end')}${reverse ? ', backwards' : ''}, of at most ${limit} keys`,
+    `${client} starts a scan from ${formatBoundary(from, 'start')} to ${formatBoundary(to, 'end')}${reverse ? ', backwards' : ''}, of at most ${limit} keys`,
   'client.scanned': ({ client, regionCount, keys, latencyUs }) =>
     `${client}: the scan of ${regionCount} Regions returns ${keys.length} keys after ${formatDuration(latencyUs)}`,
   'client.scan-failed': ({ client, error }) => `${client}: the scan fails: ${error}`,

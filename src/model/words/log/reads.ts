@@ -1,11 +1,11 @@
 import type { ReadEvent } from '../../events/reads.ts';
 import { formatTs } from '../../ts.ts';
-import { WAYS } from '../clients.ts';
+import { READ_METHOD_TEXT } from '../clients.ts';
 import type { LinesFor } from './lines.ts';
 
 export const readLines: LinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
-    `${reader} gets ${key} as of ${formatTs(readTs)} from store ${store}, ${WAYS[way]}`,
+    `${reader} gets ${key} as of ${formatTs(readTs)} from store ${store}, ${READ_METHOD_TEXT[way]}`,
   'safe-ts.advanced': ({ region, store, ts, index }) =>
     `Region ${region}: the safe ts of store ${store} is ${formatTs(ts)}, as of entry ${index}`,
   'safe-ts.reset': ({ region, store, ts, after }) =>

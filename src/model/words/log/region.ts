@@ -1,16 +1,16 @@
 import type { RegionChange, RegionEvent } from '../../events/region.ts';
-import { boundary, keysOf } from '../formats.ts';
+import { formatBoundary, formatKeyRange } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
 export const regionLines: LinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
-    `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${keysOf(event)}, epoch ${event.confVer}.${event.version}`,
+    `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}, epoch ${event.confVer}.${event.version}`,
   'region.store-not-match': ({ store, region, from, meantFor }) =>
     `Region ${region}: ${from} asks for ${meantFor}, and finds store ${store} at its address`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}: store ${store} destroys its peer: ${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>
-    `Region ${region}: store ${store} proposes to split it at ${boundary(splitKey, 'start')}; the new Region will be ${newRegion}`,
+    `Region ${region}: store ${store} proposes to split it at ${formatBoundary(splitKey, 'start')}; the new Region will be ${newRegion}`,
   'region.merge-prepared': ({ region, store, target }) =>
     `Region ${region}: store ${store} stops taking writes before the merge into Region ${target}`,
   'region.merge-committed': ({ region, store, source }) =>

@@ -1,6 +1,6 @@
 import type { StreamEvent } from '../../events/streaming.ts';
 import { formatDuration } from '../../time.ts';
-import { causeWords } from '../streaming.ts';
+import { restartCauseText } from '../streaming.ts';
 import type { LinesFor } from './lines.ts';
 
 export const streamLines: LinesFor<StreamEvent['kind']> = {
@@ -37,7 +37,7 @@ export const streamLines: LinesFor<StreamEvent['kind']> = {
     `${stream}: version ${version} is durable and keeps ${logBytes} bytes of log`,
   'stream.visible': ({ stream, version }) => `${stream}: queries see version ${version}`,
   'stream.restarting': ({ stream, views, cause, culprit }) =>
-    `${stream}: meta restarts ${views.join(', ')}: ${causeWords(cause, culprit)}`,
+    `${stream}: meta restarts ${views.join(', ')}: ${restartCauseText(cause, culprit)}`,
   'stream.opening': ({ stream, view, epoch }) => `${stream}: meta opens ${view} at epoch ${epoch}`,
   'stream.opened': ({ stream, view, epochs }) =>
     `${stream}: ${view} has loaded its state of epoch ${[...new Set(epochs)].join(' and ')}`,

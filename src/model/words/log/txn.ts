@@ -17,7 +17,7 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
   'txn.blocked': ({ client, key, lockTs, error }) =>
     `${client}: ${key} is locked by transaction ${formatTs(lockTs)}: ${error}`,
   'txn.resolved': ({ client, key, lockTs, commitTs }) =>
-    `${client} resolves the lock of ${key}: transaction ${formatTs(lockTs)} ${fate(commitTs)}`,
+    `${client} resolves the lock of ${key}: transaction ${formatTs(lockTs)} ${txnOutcomeText(commitTs)}`,
   'txn.prewrite-proposed': ({ region, store, key, startTs, primary }) =>
     `Region ${region}: store ${store} proposes the lock of ${key} for transaction ${formatTs(startTs)}, primary ${primary}`,
   'txn.commit-proposed': ({ region, store, key, ts }) =>
@@ -57,7 +57,7 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
 };
 
 /** Describes the outcome of a lock's transaction: rolled back, or committed at a timestamp. */
-export function fate(commitTs: Ts): string {
+export function txnOutcomeText(commitTs: Ts): string {
   return commitTs === TS_ZERO ? 'was rolled back' : `committed at ${formatTs(commitTs)}`;
 }
 

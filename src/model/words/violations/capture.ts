@@ -118,7 +118,7 @@ export type CaptureViolations = {
     checkpoint: Ts,
     key: string,
     ts: Ts,
-    instead: Instead,
+    instead: DownstreamFinding,
     more: number,
   ];
   'downstream-equality.differs': [
@@ -127,7 +127,7 @@ export type CaptureViolations = {
     missing: number,
     stale: number,
     extra: number,
-    example: Difference,
+    example: KeyDifference,
   ];
 };
 
@@ -142,7 +142,7 @@ export type SubscriptionStates = {
 };
 
 /** Messages for what the downstream cluster has instead of an expected change. */
-export type InsteadSentences = {
+export type DownstreamFindingSentences = {
   'instead.nothing': [];
   'instead.unknown-value': [];
   'instead.version': [ts: Ts];
@@ -155,11 +155,11 @@ export type DifferenceSentences = {
 };
 
 export type SubscriptionState = StatementOf<SubscriptionStates>;
-export type Instead = StatementOf<InsteadSentences>;
-export type Difference = StatementOf<DifferenceSentences>;
+export type DownstreamFinding = StatementOf<DownstreamFindingSentences>;
+export type KeyDifference = StatementOf<DifferenceSentences>;
 
 export const captureViolations: WordsFor<
-  CaptureViolations & SubscriptionStates & InsteadSentences & DifferenceSentences
+  CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>
     `Region ${region}: the write of key ${key} at ${formatTs(ts)} took effect on store ${store} after store ${publisher} had published resolved ts ${formatTs(resolved)} for Region ${published} at ${formatMoment(at)}`,

@@ -6,19 +6,22 @@ type ViolationId = ViolationStatement[0];
 type ViolationsById = { [Says in ViolationStatement as Says[0]]: Says };
 
 /** One row of a lookup table that maps some kinds of violation to a value. */
-export interface Case<T> {
+export interface ViolationCase<T> {
   readonly ids: readonly ViolationId[];
   readonly answer: (says: never) => T;
 }
 
 /** Builds a table row for the violations in `ids`. `answer` receives such a violation with its parameter types. */
-export function when<Id extends ViolationId, T>(
+export function violationCase<Id extends ViolationId, T>(
   ids: readonly Id[],
   answer: (says: ViolationsById[Id]) => T,
-): Case<T> {
+): ViolationCase<T> {
   return { ids, answer };
 }
 
-export function answerFor<T>(cases: readonly Case<T>[], says: ViolationStatement): T | undefined {
+export function matchViolation<T>(
+  cases: readonly ViolationCase<T>[],
+  says: ViolationStatement,
+): T | undefined {
   return cases.find(({ ids }) => ids.includes(says[0]))?.answer(says as never);
 }

@@ -3,7 +3,7 @@ import { captureViolations } from './capture.ts';
 import type {
   CaptureViolations,
   DifferenceSentences,
-  InsteadSentences,
+  DownstreamFindingSentences,
   SubscriptionStates,
 } from './capture.ts';
 import { livenessViolations } from './liveness.ts';
@@ -19,7 +19,7 @@ import type { TargetSentences, TargetViolations } from './targets.ts';
 import { txnViolations } from './txns.ts';
 import type { TxnViolations } from './txns.ts';
 import { writeViolations } from './writes.ts';
-import type { FloorSentences, WriteViolations } from './writes.ts';
+import type { TsFloorSentences, WriteViolations } from './writes.ts';
 import { streamViolations } from './streaming.ts';
 import type { StreamViolations } from './streaming.ts';
 
@@ -38,9 +38,9 @@ export type ViolationStatement = StatementOf<Violations>;
 /** The violation messages, together with the messages nested in them. */
 export type ViolationSentences = Violations &
   EpochRules &
-  FloorSentences &
+  TsFloorSentences &
   SubscriptionStates &
-  InsteadSentences &
+  DownstreamFindingSentences &
   TargetSentences &
   DifferenceSentences;
 

@@ -13,7 +13,7 @@ export type TargetViolations = {
     type: string,
     key: string,
     server: ProcessId,
-    mistake: Mistake,
+    mistake: TargetRowMistake,
   ];
   'target-contents.lacks': [
     changefeed: ChangefeedId,
@@ -21,7 +21,7 @@ export type TargetViolations = {
     changes: number,
     checkpoint: Ts,
     key: string,
-    culprit: Culprit,
+    culprit: WrongKeyCause,
   ];
   'target-contents.differs': [
     changefeed: ChangefeedId,
@@ -31,7 +31,7 @@ export type TargetViolations = {
     balances: number,
     upstream: number,
     key: string,
-    culprit: Culprit,
+    culprit: WrongKeyCause,
   ];
 };
 
@@ -49,8 +49,8 @@ type CulpritSentences = {
   'culprit.overwritten': [process: ProcessId, path: string, at: SimTime];
 };
 
-export type Mistake = StatementOf<MistakeSentences>;
-export type Culprit = StatementOf<CulpritSentences>;
+export type TargetRowMistake = StatementOf<MistakeSentences>;
+export type WrongKeyCause = StatementOf<CulpritSentences>;
 export type TargetSentences = TargetViolations & MistakeSentences & CulpritSentences;
 
 export const targetWords: WordsFor<TargetSentences> = {

@@ -12,7 +12,7 @@ export type WriteViolations = {
   'tso-single-issuer.deposed': [pd: ProcessId, to: ProcessId, elected: ProcessId];
   'tso-window.bound-fell': [pd: ProcessId, savedMs: number, before: ProcessId, beforeMs: number];
   'tso-window.not-saved': [pd: ProcessId, last: Ts, savedMs: number];
-  'provider-order.went-back': [store: StoreId, ts: Ts, floor: FloorStatement];
+  'provider-order.went-back': [store: StoreId, ts: Ts, floor: TsFloorStatement];
   'write-availability.refused': [store: StoreId, sinceUs: number];
 
   'stamped-under-leadership.not-leader': StampedWrite;
@@ -69,15 +69,15 @@ export type WriteViolations = {
 type StampedWrite = [region: RegionId, key: string, ts: Ts, store: StoreId, term: number];
 
 /** Messages for the lower bound that a store's next timestamp must exceed. */
-export type FloorSentences = {
+export type TsFloorSentences = {
   'floor.handed-out': [ts: Ts];
   'floor.flushed': [ts: Ts];
   'floor.flush-failed': [cached: Ts];
 };
 
-export type FloorStatement = StatementOf<FloorSentences>;
+export type TsFloorStatement = StatementOf<TsFloorSentences>;
 
-export const writeViolations: WordsFor<WriteViolations & FloorSentences> = {
+export const writeViolations: WordsFor<WriteViolations & TsFloorSentences> = {
   'tso-monotonic.granted-again': (pd, to, from, before, last) =>
     `${pd} granted ${to} timestamps from ${formatTs(from)} on, although ${before} had already granted ${formatTs(last)}`,
   'tso-single-issuer.deposed': (pd, to, elected) =>

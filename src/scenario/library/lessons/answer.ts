@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 
 /** The feedback that a lesson's "Your turn" stop gives on the reader's run at one moment. */
-export interface Answer<Kind extends string = string> {
+export interface TurnAnswer<Kind extends string = string> {
   readonly kind: Kind;
   /** The values for the sentence's `{placeholders}`, the same in every language. Avoid one that changes constantly, which is hard to read. */
   readonly figures?: Readonly<Record<string, string | number>>;
@@ -12,7 +12,7 @@ export interface Answer<Kind extends string = string> {
   readonly rate?: number;
 }
 
-export interface Answers<Kind extends string = string> {
+export interface TurnAnswers<Kind extends string = string> {
   /** The sentence for each kind of answer, with one highlighted `**phrase**`. Its Chinese text has the key `<stop's id>/<kind>`. */
   readonly sentences: Readonly<Record<Kind, string>>;
   /**
@@ -23,17 +23,17 @@ export interface Answers<Kind extends string = string> {
     frame: Frame,
     past: readonly ScenarioCommand[],
     records: readonly TraceRecord[],
-  ) => Answer<Kind> | null;
+  ) => TurnAnswer<Kind> | null;
 }
 
-/** Builds an `Answers`, so that the compiler checks that every kind of answer has a sentence. */
-export function answers<Kind extends string>(
-  sentences: Answers<Kind>['sentences'],
-  of: Answers<NoInfer<Kind>>['of'],
-): Answers {
+/** Builds an `TurnAnswers`, so that the compiler checks that every kind of answer has a sentence. */
+export function defineAnswers<Kind extends string>(
+  sentences: TurnAnswers<Kind>['sentences'],
+  of: TurnAnswers<NoInfer<Kind>>['of'],
+): TurnAnswers {
   return { sentences, of };
 }
 
-export function withFigures(sentence: string, { figures = {} }: Answer): string {
+export function fillPlaceholders(sentence: string, { figures = {} }: TurnAnswer): string {
   return sentence.replaceAll(/\{(\w+)\}/g, (whole, name: string) => String(figures[name] ?? whole));
 }

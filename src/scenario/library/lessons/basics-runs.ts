@@ -1,11 +1,11 @@
-import { WATCHABLE_CONFIG } from '../../document/defaults.ts';
-import { at, DRILL_LOAD } from '../drill.ts';
+import { FAST_TIMERS_CONFIG } from '../../document/defaults.ts';
+import { at, SCRIPTED_STORY_LOAD } from '../drill.ts';
 import { scenarioOf } from '../story.ts';
 import { IDLE_READER } from './basics-turns.ts';
 
 /** The shared settings of two plain runs, an election and a merge. Every story with either has a complication. */
 const PLAIN = {
-  config: WATCHABLE_CONFIG,
+  config: FAST_TIMERS_CONFIG,
   untilUs: at(8),
   rate: 0.2,
 };
@@ -34,6 +34,6 @@ export const MERGE = scenarioOf({
   shows: 'A Region stops taking writes, and its neighbour takes over its keys.',
   seed: 1,
   cluster: { splitKeys: ['m'] },
-  workload: [{ ...DRILL_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
+  workload: [{ ...SCRIPTED_STORY_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
   commands: [{ at: at(2), do: 'mergeRegion', region: 1 }],
 });

@@ -1,12 +1,12 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
-import { at, DRILL_LOAD } from '../drill.ts';
-import { answers } from './answer.ts';
-import type { Stop } from './step.ts';
+import { at, SCRIPTED_STORY_LOAD } from '../drill.ts';
+import { defineAnswers } from './answer.ts';
+import type { LessonStop } from './step.ts';
 import { killSwitch, type Switch } from './switches.ts';
 
-type Turn = Pick<Stop, 'switches' | 'answers'>;
+type Turn = Pick<LessonStop, 'switches' | 'answers'>;
 
 const STORES = [1, 2, 3];
 /** The most Regions that the reader can make, since a phone has no room for more columns. */
@@ -16,7 +16,7 @@ const RATES = { write: 0.05, election: 0.3 };
 
 /** A nearly idle read workload. Without any workload, a continued run would get writers, which the scene does not draw. */
 export const IDLE_READER = {
-  ...DRILL_LOAD,
+  ...SCRIPTED_STORY_LOAD,
   threads: 1,
   readPercent: 100,
   startAtUs: at(7),
@@ -42,7 +42,7 @@ export const DISK_TURN: Turn = {
           : [{ do: 'put', key: 'a', value: String(writesIn(past) + 1) }],
     },
   ],
-  answers: answers(
+  answers: defineAnswers(
     {
       waits:
         'Yes: with {stalled} disks stalled, a={value} reaches **no majority**, so the client waits. Free a disk, and watch the count.',
@@ -75,7 +75,7 @@ export const DISK_TURN: Turn = {
 
 export const ELECTION_TURN: Turn = {
   switches: STORES.map((store) => killSwitch(`store ${store}`, `store-${store}`)),
-  answers: answers(
+  answers: defineAnswers(
     {
       dark: 'All three stores are down, but **their disks** still hold the log. Restart two, and they will elect a leader.',
       alone:
@@ -114,7 +114,7 @@ export const REGION_TURN: Turn = {
       return moved ? [{ do: 'transferLeader', region: moved.id, store: idlest }] : [];
     }),
   ],
-  answers: answers(
+  answers: defineAnswers(
     {
       one: '**One Region** has all keys, so its leader, store {store}, takes every write. Only a split makes room for more leaders.',
       together:

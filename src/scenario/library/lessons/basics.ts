@@ -1,11 +1,11 @@
-import type { Panes } from '../staging.ts';
+import type { PaneOptions } from '../staging.ts';
 import { ELECTION, MERGE } from './basics-runs.ts';
 import { DISK_TURN, ELECTION_TURN, IDLE_READER, REGION_TURN } from './basics-turns.ts';
 import { at, type PathStep } from './step.ts';
 
-const WRITES: Panes = { showsWrites: true };
-const VOTES: Panes = { showsWrites: true, showsElection: true };
-const CLUSTER: Panes = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
+const WRITES: PaneOptions = { showsWrites: true };
+const VOTES: PaneOptions = { showsWrites: true, showsElection: true };
+const CLUSTER: PaneOptions = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
 
 export const BASICS: readonly PathStep[] = [
   {

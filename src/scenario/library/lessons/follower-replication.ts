@@ -1,11 +1,11 @@
-import { answers } from './answer.ts';
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { defineAnswers } from './answer.ts';
+import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
 
 /** The lessons' workload. Few writes keep a step quick to open, and large ones keep the picture's traffic ribbons wide. */
 const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
-const AGENTS = answers(
+const AGENTS = defineAnswers(
   {
     'no-majority':
       'With **{down} of 5 stores** down, no write can reach a majority. Agents only pass copies on, so they cannot help.',
@@ -44,7 +44,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   {
     story: 'fr-three-az-learners',
     load: LIGHT,
-    panes: { hides: PICTURE_ALONE, ribbons: 'direct' },
+    panes: { hides: HIDE_ALL_PANES, ribbons: 'direct' },
     stops: [
       {
         id: 'leader',
@@ -81,7 +81,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   {
     story: 'fr-async-fetch',
     load: LIGHT,
-    panes: { hides: PICTURE_ALONE, ribbons: 'messages' },
+    panes: { hides: HIDE_ALL_PANES, ribbons: 'messages' },
     stops: [
       {
         id: 'table',
@@ -132,7 +132,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   {
     story: 'fr-agent-crash',
     load: { ...LIGHT, endAtUs: 0 },
-    panes: { hides: PICTURE_ALONE, ribbons: 'own' },
+    panes: { hides: HIDE_ALL_PANES, ribbons: 'own' },
     stops: [
       {
         id: 'five',
@@ -168,7 +168,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     rule: 'R-RELAY-OWN-ACK',
-    panes: { hides: PICTURE_ALONE, showsLog: true, conceals: ['terms'] },
+    panes: { hides: HIDE_ALL_PANES, showsLog: true, conceals: ['terms'] },
     stops: [
       {
         id: 'logs',
@@ -206,7 +206,7 @@ export const FOLLOWER_REPLICATION: readonly PathStep[] = [
   },
   {
     story: 'fr-vs-leader',
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'saving',

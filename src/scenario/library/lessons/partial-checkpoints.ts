@@ -1,7 +1,7 @@
 import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
-import { answers } from './answer.ts';
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { defineAnswers } from './answer.ts';
+import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
 /** The cost of a row in a slowed view. It is higher than in the story, so that a press shows within an epoch or two. */
@@ -19,7 +19,7 @@ function slowSwitch(view: string): Switch {
 /** The age in seconds above which a view counts as stale. A healthy view stays below it. */
 const STALE_S = 3;
 
-const STALENESS = answers(
+const STALENESS = defineAnswers(
   {
     slowed: 'Each row now takes {row} s in **“{view}”**. Watch the age of “rich”.',
     input:
@@ -54,7 +54,7 @@ const STALENESS = answers(
 export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   {
     story: 'ckpt-slow-view',
-    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'views',
@@ -96,7 +96,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   },
   {
     story: 'ckpt-query-epoch',
-    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'partial',
@@ -141,7 +141,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         text: 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance',
       },
     ],
-    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'tempting',
@@ -172,7 +172,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
       { at: 5_500_000, do: 'kill', process: 'global-compute-2' },
       { at: 5_500_000, do: 'kill', process: 'partial-compute-2' },
     ],
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'both',
@@ -200,7 +200,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
   },
   {
     story: 'ckpt-global-vs-partial',
-    panes: { hides: PICTURE_ALONE, conceals: ['nodes'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'shipped',

@@ -1,10 +1,10 @@
-import { BEFORE_TURN, TIMESTAMP_ANSWERS, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
-import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
+import { TURN_SETUP_COMMANDS, TIMESTAMP_ANSWERS, TIMESTAMP_SWITCHES, TURN_SETUP } from './rawkv-turn.ts';
+import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type PathStep } from './step.ts';
 
 export const RAWKV_CDC: readonly PathStep[] = [
   {
     rule: 'R-RMT-LEADER',
-    panes: { hides: PICTURE_ALONE, conceals: ['max-ts'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['max-ts'] },
     stops: [
       {
         id: 'stores',
@@ -57,7 +57,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     story: 'hlc-split',
-    panes: { hides: PICTURE_ALONE, lists: 'regions' },
+    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'regions',
@@ -109,8 +109,8 @@ export const RAWKV_CDC: readonly PathStep[] = [
     story: 'hlc-merge',
     off: 'R-RMT-MERGE',
     sets: TURN_SETUP,
-    adds: BEFORE_TURN,
-    panes: { hides: PICTURE_ALONE, lists: 'regions' },
+    adds: TURN_SETUP_COMMANDS,
+    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'two-regions',
@@ -165,7 +165,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     story: 'rawkv-case-3-3-transfer',
-    panes: { hides: PICTURE_ALONE, lists: 'regions' },
+    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'test',
@@ -198,7 +198,7 @@ export const RAWKV_CDC: readonly PathStep[] = [
   },
   {
     story: 'ycsb-a',
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
+    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'tide',

@@ -6,7 +6,7 @@ import { physicalMs, type Ts } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import type { WorkloadSpec } from '../../workloads/index.ts';
 import { HLC_CONFIG, ms } from '../timestamps-setup.ts';
-import { answers } from './answer.ts';
+import { defineAnswers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
 const KEY = 'a';
@@ -23,7 +23,7 @@ const HEAL = { do: 'heal', id: CUT.id } as const;
  * Commands that prepare the "Your turn" stop: they split the merged Region again, and stop store 2's clock. A clock that only lags would
  * leave the reader too little time.
  */
-export const BEFORE_TURN: readonly ScenarioCommand[] = [
+export const TURN_SETUP_COMMANDS: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
   { at: ms(6_300), do: 'splitRegion', region: 2, key: 'm' },
   { at: ms(6_900), do: 'transferLeader', region: 3, store: 1 },
@@ -85,7 +85,7 @@ function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => 
   };
 }
 
-export const TIMESTAMP_ANSWERS = answers(
+export const TIMESTAMP_ANSWERS = defineAnswers(
   {
     back: 'You did it: **{last}** is stamped {gap} before {top}. A merge dropped the max ts, so the leader’s clock did not jump.',
     behind:

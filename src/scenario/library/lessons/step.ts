@@ -1,14 +1,14 @@
 import { US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { Beat, ScenarioCommand, ScenarioDoc } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
-import type { Pane, Panes } from '../staging.ts';
-import type { Answers } from './answer.ts';
+import type { Pane, PaneOptions } from '../staging.ts';
+import type { TurnAnswers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
 /** A caption at which a lesson waits, with what its step shows there. */
-export interface Stop extends Beat {
+export interface LessonStop extends Beat {
   /** Overrides fields of the step's `panes` at this stop. */
-  readonly panes?: Panes;
+  readonly panes?: PaneOptions;
   /** A rule id. The runs with and without that rule are shown side by side, instead of the picture. */
   readonly pairOf?: string;
   /** A rule id. The picture of the writes shows how the run ends without that rule. */
@@ -18,13 +18,13 @@ export interface Stop extends Beat {
   /** The buttons that make this a "Your turn" stop, which has a fixed time and is the last of its step. */
   readonly switches?: readonly Switch[];
   /** The feedback after a button press. An answer replaces the caption for as long as it is true. */
-  readonly answers?: Answers;
+  readonly answers?: TurnAnswers;
 }
 
 /** Overrides fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
 type Load = Partial<Record<'accounts' | 'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
 
-export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[] } & (
+export type PathStep = { readonly panes?: PaneOptions; readonly stops: readonly LessonStop[] } & (
   | {
       readonly story: StoryId;
       readonly off?: string;
@@ -38,10 +38,10 @@ export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[]
   | { readonly rule: string }
 );
 
-export const PICTURE_ALONE: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
-export const WITH_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
+export const HIDE_ALL_PANES: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
+export const HIDE_ALL_BUT_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
 
-export function beatOf(stop: Stop): Beat {
+export function beatOf(stop: LessonStop): Beat {
   const { panes: _panes, pairOf: _pairOf, without: _without, slowMotion: _slowMotion, ...beat } = stop;
   return beat;
 }

@@ -49,7 +49,7 @@ export function isPressed(each: Switch, commands: Commands, now: SimTime): boole
   if ('does' in each) return undefined;
   if ('replays' in each) return !each.replays.some(isNotIn(commands));
   const lastOf = (actions: readonly Action[]) =>
-    upTo(now, commands).findLastIndex((command) =>
+    commandsUpTo(now, commands).findLastIndex((command) =>
       actions.some((action) => sameCommand({ ...action, at: command.at }, command)),
     );
   return lastOf(each.on) > lastOf(each.off);
@@ -60,14 +60,14 @@ export function actionsOf(
   frame: Frame,
   commands: Commands,
 ): readonly Action[] {
-  if ('does' in each) return each.does(frame, upTo(frame.at, commands));
+  if ('does' in each) return each.does(frame, commandsUpTo(frame.at, commands));
   return isPressed(each, commands, frame.at) === true ? each.off : each.on;
 }
 
 export function replayedCommands({ replays }: Replay, script: Commands, stopAt: SimTime): Commands {
-  return [...upTo(stopAt, script), ...replays];
+  return [...commandsUpTo(stopAt, script), ...replays];
 }
 
-export function upTo(moment: SimTime, commands: Commands): Commands {
+export function commandsUpTo(moment: SimTime, commands: Commands): Commands {
   return commands.filter(({ at }) => at <= moment);
 }

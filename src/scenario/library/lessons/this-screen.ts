@@ -1,13 +1,13 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../document/document.ts';
 import { aStoreDies } from '../a-store-dies.ts';
-import type { Panes } from '../staging.ts';
-import { at, beatOf, type Stop } from './step.ts';
+import type { PaneOptions } from '../staging.ts';
+import { at, beatOf, type LessonStop } from './step.ts';
 
-const UPSTREAM: Panes = { hides: ['sink', 'chart'] };
-const DOWNSTREAM: Panes = { hides: ['cluster', 'chart'] };
+const UPSTREAM: PaneOptions = { hides: ['sink', 'chart'] };
+const DOWNSTREAM: PaneOptions = { hides: ['cluster', 'chart'] };
 
-const stops: readonly Stop[] = [
+const stops: readonly LessonStop[] = [
   {
     id: 'zones',
     on: at(2),

@@ -1,14 +1,14 @@
 import { at as us } from '../drill.ts';
-import { A_WRITES } from '../queue-parts.ts';
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { MOVE_SPAN_TO_A } from '../queue-parts.ts';
+import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 
 /** The last step of the TiCDC path. It plays its story earlier and with a smaller bank, so that it is quick to open. */
-export const REPLAY: PathStep = {
+export const TICDC_REPLAY_STEP: PathStep = {
   story: 'sql-sink',
   load: { accounts: 20, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
   sets: {
     commands: [
-      { ...A_WRITES, at: us(1) },
+      { ...MOVE_SPAN_TO_A, at: us(1) },
       {
         at: us(2.5),
         do: 'fault',
@@ -19,7 +19,7 @@ export const REPLAY: PathStep = {
       { at: us(4.4), do: 'kill', process: 'capture-a' },
     ],
   },
-  panes: { hides: PICTURE_ALONE, conceals: ['repeats'] },
+  panes: { hides: HIDE_ALL_PANES, conceals: ['repeats'] },
   stops: [
     {
       id: 'tiles',

@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import { at, PICTURE_ALONE, WITH_REGIONS, type PathStep } from './step.ts';
+import { at, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
 import { CAPTURE_ANSWERS } from './ticdc-turn.ts';
 
@@ -7,7 +7,7 @@ export const TICDC: readonly PathStep[] = [
   {
     story: 'resolved-ts',
     adds: [{ at: 3_250 * US_PER_MS, do: 'splitRegion', region: 3 }],
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps'] },
+    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'regions',
@@ -60,7 +60,7 @@ export const TICDC: readonly PathStep[] = [
   },
   {
     story: 'three-streams',
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps', 'sum'] },
+    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'transfer',
@@ -96,7 +96,7 @@ export const TICDC: readonly PathStep[] = [
   {
     story: 'three-streams',
     off: 'R-SORT-GATE',
-    panes: { hides: WITH_REGIONS, conceals: ['timestamps', 'sum'] },
+    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'no-gate',
@@ -126,7 +126,7 @@ export const TICDC: readonly PathStep[] = [
   {
     story: 'many-changefeeds',
     load: { threads: 1, thinkUs: 600 * US_PER_MS },
-    panes: { hides: PICTURE_ALONE, conceals: ['repeats', 'captures'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['repeats', 'captures'] },
     stops: [
       {
         id: 'sinks',
@@ -154,7 +154,7 @@ export const TICDC: readonly PathStep[] = [
   },
   {
     story: 'capture-joins',
-    panes: { hides: PICTURE_ALONE, conceals: ['throughput'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['throughput'] },
     stops: [
       {
         id: 'owner',

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
-import { answers } from './answer.ts';
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { defineAnswers } from './answer.ts';
+import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
 /** The delay from the disaster to the undo: long enough to see the damage before it is repaired. */
@@ -19,7 +19,7 @@ function disasterAt(seconds: number): Switch {
 
 const SYNCPOINT_EVERY_S = 2;
 
-const LOSSES = answers(
+const LOSSES = defineAnswers(
   {
     lost: 'Upstream is lost at {at} s. Undo will take back **everything since the last syncpoint**.',
     undone:
@@ -48,7 +48,7 @@ const LOSSES = answers(
 export const UNDO: readonly PathStep[] = [
   {
     story: 'dr-nothing',
-    panes: { hides: PICTURE_ALONE, conceals: ['upstream'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['upstream'] },
     stops: [
       {
         id: 'standby',
@@ -84,7 +84,7 @@ export const UNDO: readonly PathStep[] = [
   },
   {
     story: 'dr-syncpoint',
-    panes: { hides: PICTURE_ALONE },
+    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'threads',
@@ -123,7 +123,7 @@ export const UNDO: readonly PathStep[] = [
   {
     story: 'dr-syncpoint',
     adds: [{ at: 7_000_000, do: 'recover', way: 'undo', mode: 'reverse' }],
-    panes: { hides: PICTURE_ALONE, conceals: ['timestamps'] },
+    panes: { hides: HIDE_ALL_PANES, conceals: ['timestamps'] },
     stops: [
       {
         id: 'disaster',
@@ -175,7 +175,7 @@ export const UNDO: readonly PathStep[] = [
   },
   {
     rule: 'R-SYNCPOINT-KEEP',
-    panes: { hides: PICTURE_ALONE, lists: 'captures' },
+    panes: { hides: HIDE_ALL_PANES, lists: 'captures' },
     stops: [
       {
         id: 'owner',

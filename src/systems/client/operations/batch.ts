@@ -4,7 +4,7 @@ import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
-import type { Answer as Answered, Failure } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, Failure } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawBatchGetResponse, RawFound, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';

@@ -1,7 +1,7 @@
 import { US_PER_S } from '../../../model/time.ts';
 import { TIDB_DEFAULTS } from '../../../model/txn.ts';
 import type { TxnMode } from '../../../model/txn.ts';
-import type { Answer } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { OperationHost } from '../operation.ts';
 import type { Slot } from '../slot.ts';
@@ -80,7 +80,7 @@ export function renewDeadline(slot: Slot, ctx: Context): void {
 }
 
 /** The statement under way is over. Each is answered once. */
-export function answerStatement(slot: Slot, answer: Answer, host: OperationHost, ctx: Context): void {
+export function answerStatement(slot: Slot, answer: ConsoleAnswer, host: OperationHost, ctx: Context): void {
   const script = scriptOf(slot);
   if (script === null || slot.typed === '') return;
   change(slot, { busyUs: script.busyUs + ctx.monotonicUs() - slot.invokedAtUs });

@@ -1,7 +1,7 @@
 import { must } from '../../../base/assert.ts';
 import { encodeRawKey, RAW_END } from '../../../model/key.ts';
 import type { ScanRange } from '../../../model/trace.ts';
-import type { Answer as Answered, Failure, RowStatement } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, Failure, RowStatement } from '../../../model/words/clients.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RawScanResponse, ScannedRow } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';

@@ -3,7 +3,7 @@ import { encodeRawKey } from '../../../model/key.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { sizeOf } from '../../../model/value.ts';
-import type { Answer as Answered, Failure } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer as Answered, Failure } from '../../../model/words/clients.ts';
 import type { Context, Message } from '../../../sim/actor.ts';
 import type { RawGetResponse, RawPair, RawWriteResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../../tikv-client/call.ts';

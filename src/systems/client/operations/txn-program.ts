@@ -2,8 +2,8 @@ import { encodeJob } from '../../../model/catalogue.ts';
 import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { ACCOUNTS, decodeRow, encodeRow, isRow } from '../../../model/table-row.ts';
-import { padded } from '../../../model/value.ts';
-import type { Purpose } from '../../../model/words/clients.ts';
+import { paddedValue } from '../../../model/value.ts';
+import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
 import type { OpSpec } from '../slot.ts';
@@ -11,7 +11,7 @@ import type { OpSpec } from '../slot.ts';
 /** A transaction of a workload: what it reads, and what it makes of that. Frozen. */
 export interface TxnSpec extends OpSpec, TxnPlan {
   readonly op: 'txn';
-  readonly purpose: Purpose;
+  readonly purpose: TxnPurpose;
   readonly program: Program;
   /** It reads as of an earlier moment, and so need not see what was committed before it began. */
   readonly isOfPast?: boolean;
@@ -136,7 +136,7 @@ function updatedRows(
   const balances = new Map(reads.map((key, i) => [key, balanceOf(values[i] ?? null)]));
   const notes = new Map<string, string>();
   for (const { keys, noteBytes, amount } of updates) {
-    const note = padded(name, noteBytes);
+    const note = paddedValue(name, noteBytes);
     for (const key of keys) notes.set(key, note);
     const [payer = '', payee = ''] = keys;
     const [has = null, gets = null] = [balances.get(payer), balances.get(payee)];

@@ -1,5 +1,5 @@
-import { Sketch } from '../../../base/sketch.ts';
-import type { ReadWay } from '../../../model/reads.ts';
+import { QuantileSketch } from '../../../base/sketch.ts';
+import type { ReadMethod } from '../../../model/reads.ts';
 import type { Failure } from '../../../model/words/clients.ts';
 
 /** A time in which a reader wanted an answer and had none. */
@@ -23,10 +23,10 @@ export class Tally {
   failed = 0;
   /** Why the newest of those was given up. */
   lastFailure: Failure | null = null;
-  latency = new Sketch();
+  latency = new QuantileSketch();
   latencySumUs = 0;
-  staleness = new Sketch();
-  served: Record<ReadWay, number> = { lease: 0, readIndex: 0, follower: 0, stale: 0 };
+  staleness = new QuantileSketch();
+  served: Record<ReadMethod, number> = { lease: 0, readIndex: 0, follower: 0, stale: 0 };
   fallbacks = 0;
   private longest: Silence = { sinceUs: 0, lengthUs: 0, cause: null };
   private open: OpenSilence | null = null;

@@ -3,8 +3,8 @@ import type { Rng } from '../../../base/rng.ts';
 import { ACCOUNTS } from '../../../model/table-row.ts';
 import { recordKey } from '../../../model/record-key.ts';
 import type { TxnMode } from '../../../model/txn.ts';
-import { padded } from '../../../model/value.ts';
-import type { Purpose } from '../../../model/words/clients.ts';
+import { paddedValue } from '../../../model/value.ts';
+import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { exponential } from '../../../sim/draw.ts';
 import type { Program, TxnSpec } from '../operations/txn-program.ts';
@@ -64,7 +64,7 @@ export class BankWorkload extends Workload {
     const from = chance.below(spec.accounts);
     const to = (from + 1 + chance.below(spec.accounts - 1)) % spec.accounts;
     const amount = 1 + chance.below(AMOUNT_MAX);
-    const note = padded(`${thread}.${made}`, spec.noteBytes);
+    const note = paddedValue(`${thread}.${made}`, spec.noteBytes);
     const { firstAccount = 0 } = spec;
     const pair = [firstAccount + from, firstAccount + to] as const;
     return this.move(['bank.move', amount, ...pair], pair.map(accountKey), {
@@ -83,10 +83,10 @@ export class BankWorkload extends Workload {
   }
 
   private opening(): Program {
-    return { type: 'open', balance: this.spec.balance, note: padded('opened', this.spec.noteBytes) };
+    return { type: 'open', balance: this.spec.balance, note: paddedValue('opened', this.spec.noteBytes) };
   }
 
-  private move(purpose: Purpose, reads: readonly string[], program: Program): Move {
+  private move(purpose: TxnPurpose, reads: readonly string[], program: Program): Move {
     const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
     // Two statements, the payer's first. So two transfers can deadlock.

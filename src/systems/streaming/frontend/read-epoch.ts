@@ -1,10 +1,10 @@
-import type { Epoch, Policy } from '../../../model/streaming/spec.ts';
+import type { Epoch, QueryPolicy } from '../../../model/streaming/spec.ts';
 import type { EpochChoice } from '../../../model/words/streaming.ts';
 import { epochOf } from '../version.ts';
 import type { StoredView, Version } from '../version.ts';
 
 export interface Session {
-  readonly policy: Policy;
+  readonly policy: QueryPolicy;
   readonly pinned: Epoch;
   /** The newest epoch that it has read. */
   readonly seen: Epoch;

@@ -1,6 +1,6 @@
 import { fail, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
-import { define, noSuchView } from '../../../model/streaming/plan.ts';
+import { defineView, noSuchView } from '../../../model/streaming/plan.ts';
 import type { ViewName, ViewSpec } from '../../../model/streaming/spec.ts';
 import type { SystemStatement } from '../../../model/streaming/sql.ts';
 import type { SqlError, SqlOutcome } from '../../../model/words/streaming.ts';
@@ -19,7 +19,7 @@ export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
 
 /** Its snapshot is what its upstream views have committed now; its cursors pin their logs from there. */
 function create(spec: ViewSpec, version: Version, nodes: number): Changed {
-  const defined = define(spec, version.views, nodes);
+  const defined = defineView(spec, version.views, nodes);
   if (!defined.ok) return defined;
   const upstreams = upstreamsOf(defined.value, version);
   const unready = upstreams.find((upstream) => !isReadable(upstream));

@@ -3,7 +3,7 @@ import { nodeOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause, ViewName } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { SometimesId } from '../../../model/sometimes.ts';
+import type { CoveragePointId } from '../../../model/sometimes.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { channelUpstreams, groupsOf, whoRestarts } from '../scope.ts';
 import {
@@ -29,7 +29,7 @@ import type { MetaState } from './state.ts';
 const BACKOFF_BASE_US = 20 * US_PER_MS;
 const BACKOFF_MAX_US = 5 * US_PER_S;
 /** The causes that trouble leads to. */
-const RESTART_MARKS: Partial<Record<RestartCause, SometimesId>> = {
+const RESTART_MARKS: Partial<Record<RestartCause, CoveragePointId>> = {
   actor: 'stream.restart-by-actor',
   node: 'stream.restart-by-node',
   upload: 'stream.restart-by-upload',

@@ -1,21 +1,21 @@
 import {
-  barsAllTables,
-  carriedJob,
-  endOfTable,
-  makesTable,
+  isGlobalBarrier,
+  changefeedDdlFields,
+  jobThatEndedTable,
+  createsTableId,
   nameOfJob,
   tableAt,
   tablesAfter,
   tablesAt,
 } from '../../../model/catalogue.ts';
-import type { Catalogue, DoneJob } from '../../../model/catalogue.ts';
+import type { Catalogue, CommittedDdlJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { DdlRow } from '../../../model/frame.ts';
 import { DEFAULT_SINK } from '../../../model/sink-uri.ts';
 import { chosenTables, filterAccepts, filterAcceptsJob } from '../../../model/table-filter.ts';
 import type { Table } from '../../../model/table-row.ts';
 import { maxTs, minTs, TS_MAX, type Ts } from '../../../model/ts.ts';
-import type { Held } from '../../../model/words/held.ts';
+import type { HoldReason } from '../../../model/words/held.ts';
 import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { Position } from '../keys.ts';
@@ -29,7 +29,7 @@ import { firstRefused } from './renames.ts';
 /** What is wrongly kept of a changefeed that starts again, without R-DDL-FORGET. */
 export interface Leftover {
   readonly tables: readonly Table[];
-  readonly job: DoneJob;
+  readonly job: CommittedDdlJob;
 }
 
 /**
@@ -53,9 +53,9 @@ export class DdlManager {
   private takenTs: Ts;
   /** No barrier was stored yet, and none is known beyond the checkpoint. */
   private unknown: boolean;
-  private pending: readonly DoneJob[] = [];
+  private pending: readonly CommittedDdlJob[] = [];
   private sending: DdlSink | null = null;
-  private jobsHeldBy: readonly Held[] = [];
+  private jobsHeldBy: readonly HoldReason[] = [];
   private refused: ChangefeedStateReason | null = null;
   /** Null without a redo log. */
   readonly log: DdlLog | null;
@@ -122,7 +122,7 @@ export class DdlManager {
 
   /** Up to here the tables that have spans are all that there are. */
   get coveredTs(): Ts {
-    return minTs(this.knownTs, this.pending.find(makesTable)?.ts ?? TS_MAX);
+    return minTs(this.knownTs, this.pending.find(createsTableId)?.ts ?? TS_MAX);
   }
 
   /** `jobs`: of the processor on the same capture, once that runs. `redoCheckpoint`: of the newest meta file. */
@@ -165,12 +165,12 @@ export class DdlManager {
     if (catalogue === null) return false;
     const name = tableAt(catalogue, table, passedTs)?.name;
     return name === undefined
-      ? (endOfTable(catalogue, table)?.ts ?? TS_MAX) <= passedTs
+      ? (jobThatEndedTable(catalogue, table)?.ts ?? TS_MAX) <= passedTs
       : !filterAccepts(this.spec.filter, name);
   }
 
   /** Why the checkpoint goes no further than `checkpointMax`. */
-  blame(nowUs: number): readonly Held[] {
+  blame(nowUs: number): readonly HoldReason[] {
     const [job] = this.pending;
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];
     if (this.sending === null && this.log !== null) return [['held.ddl-redo', ...nameOfJob(job)]];
@@ -222,13 +222,13 @@ export class DdlManager {
       this.log?.add(job);
       this.pending = [...this.pending, job];
       ctx.sometimes('ddl.several-jobs-pending', this.pending.length > 1);
-      ctx.trace({ kind: 'ddl.pulled', ...carriedJob(this.spec.id, job), global: isGlobal(job) });
+      ctx.trace({ kind: 'ddl.pulled', ...changefeedDdlFields(this.spec.id, job), global: isGlobal(job) });
     }
     this.takenTs = untilTs;
     this.unknown = false;
   }
 }
 
-function isGlobal({ op }: DoneJob): boolean {
-  return barsAllTables(op);
+function isGlobal({ op }: CommittedDdlJob): boolean {
+  return isGlobalBarrier(op);
 }

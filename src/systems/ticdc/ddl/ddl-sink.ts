@@ -1,17 +1,17 @@
 import { assert, unreachable } from '../../../base/assert.ts';
 import { canalDdl } from '../../../formats/canal-json.ts';
 import { tableOfJob } from '../../../formats/ddl.ts';
-import { openDdl, openMessage, RECORD_OVERHEAD } from '../../../formats/open-protocol.ts';
+import { encodeOpenDdl, encodeOpenMessage, RECORD_OVERHEAD } from '../../../formats/open-protocol.ts';
 import { schemaFile } from '../../../formats/storage-paths.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
-import { carriedJob, encodeJob, nameOfJob } from '../../../model/catalogue.ts';
-import type { DoneJob } from '../../../model/catalogue.ts';
+import { changefeedDdlFields, encodeJob, nameOfJob } from '../../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
 import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import type { QueueTarget } from '../../../model/sink-uri.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { Held } from '../../../model/words/held.ts';
+import type { HoldReason } from '../../../model/words/held.ts';
 import type { ChangefeedStateReason, SinkError } from '../../../model/words/servers.ts';
 import type { Message } from '../../../sim/actor.ts';
 import { bytesOf } from '../../broker/msg.ts';
@@ -47,11 +47,11 @@ export class DdlSink {
   private constructor(
     private readonly uri: string,
     private readonly changefeed: ChangefeedId,
-    readonly job: DoneJob,
+    readonly job: CommittedDdlJob,
     readonly sentAtUs: number,
   ) {}
 
-  static send(uri: string, changefeed: ChangefeedId, job: DoneJob, context: CaptureContext): DdlSink {
+  static send(uri: string, changefeed: ChangefeedId, job: CommittedDdlJob, context: CaptureContext): DdlSink {
     const sink = new DdlSink(uri, changefeed, job, context.ctx.monotonicUs());
     sink.begin(context);
     return sink;
@@ -74,7 +74,7 @@ export class DdlSink {
   }
 
   /** Why it is not done. */
-  blame(nowUs: number): Held {
+  blame(nowUs: number): HoldReason {
     const name = nameOfJob(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
     const error = this.lastError ?? (this.reason && this.warning);
@@ -201,7 +201,7 @@ export class DdlSink {
     const { topic, partitions, partitionsGiven, protocol, extension } = target;
     const everywhere = protocol !== 'canal-json';
     const bytes = everywhere
-      ? openMessage([openDdl(job)])
+      ? encodeOpenMessage([encodeOpenDdl(job)])
       : { key: '', value: canalDdl(job, context.ctx.wallMs(), extension) };
     if (bytes.key.length + bytes.value.length + RECORD_OVERHEAD > target.messageBytesMax) {
       this.fail(['sink.error', 'ErrMessageTooLarge'], context);
@@ -229,7 +229,7 @@ export class DdlSink {
 
   private trace(kind: 'ddl.postponed' | 'ddl.sent', { ctx, env }: CaptureContext): void {
     if (kind !== this.traced)
-      ctx.trace({ kind, ...carriedJob(this.changefeed, this.job), process: env.process });
+      ctx.trace({ kind, ...changefeedDdlFields(this.changefeed, this.job), process: env.process });
     this.traced = kind;
   }
 
@@ -241,14 +241,14 @@ export class DdlSink {
     context.ctx.sometimes('ddl.failed');
     this.warning = error;
     this.retryAtUs = context.ctx.monotonicUs() + rebuildWaitUs(context);
-    context.ctx.trace({ kind: 'ddl.failed', ...carriedJob(this.changefeed, this.job), error });
+    context.ctx.trace({ kind: 'ddl.failed', ...changefeedDdlFields(this.changefeed, this.job), error });
   }
 
   /** For targets that do not say so themselves. */
   private arrived(process: ProcessId, context: CaptureContext): void {
     context.ctx.trace({
       kind: 'ddl.applied',
-      ...carriedJob(this.changefeed, this.job),
+      ...changefeedDdlFields(this.changefeed, this.job),
       process,
       error: null,
     });
@@ -259,6 +259,6 @@ export class DdlSink {
     this.done = true;
     ctx.sometimes('ddl.executed-before-checkpoint');
     this.warning = null;
-    ctx.trace({ kind: 'ddl.finished', ...carriedJob(this.changefeed, this.job), waited });
+    ctx.trace({ kind: 'ddl.finished', ...changefeedDdlFields(this.changefeed, this.job), waited });
   }
 }

@@ -1,4 +1,4 @@
-import { mounted } from '../../../formats/row-change.ts';
+import { withTableDefinition } from '../../../formats/row-change.ts';
 import { tableAt } from '../../../model/catalogue.ts';
 import type { Catalogue } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
@@ -30,7 +30,11 @@ export function mount(
     !filterAccepts(filter, tableAt(catalogue, tableOfKey(row.key), row.ts - 1)?.name ?? '')
   )
     return null;
-  const found = mounted<MountedRow>(row, catalogue, ruleOn(rules, 'R-MOUNT-AT-COMMIT') ? row.ts - 1 : TS_MAX);
+  const found = withTableDefinition<MountedRow>(
+    row,
+    catalogue,
+    ruleOn(rules, 'R-MOUNT-AT-COMMIT') ? row.ts - 1 : TS_MAX,
+  );
   if (found?.table === undefined || ruleOn(rules, 'R-MOUNT-DEFAULT')) return found;
   const columns = found.table.columns.map(({ id, name, type }) => ({ id, name, type }));
   return { ...found, table: { ...found.table, columns } };

@@ -1,4 +1,4 @@
-import type { DoneJob } from '../../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { RuleSet } from '../../../model/config.ts';
 import { filterAccepts } from '../../../model/table-filter.ts';
@@ -12,7 +12,7 @@ import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
  * their new names, so it does not find one that is renamed twice (tiflow#12286).
  */
 export function firstRefused(
-  jobs: readonly DoneJob[],
+  jobs: readonly CommittedDdlJob[],
   filter: TableFilter,
   rules: RuleSet,
 ): { readonly ts: Ts; readonly reason: ChangefeedStateReason } | null {

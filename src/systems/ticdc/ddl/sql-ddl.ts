@@ -1,6 +1,6 @@
 import { ddlStatement } from '../../../formats/ddl.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
-import type { DdlOp, DoneJob } from '../../../model/catalogue.ts';
+import type { DdlOp, CommittedDdlJob } from '../../../model/catalogue.ts';
 import { ruleOn } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import type { SqlTarget } from '../../../model/sql-target.ts';
@@ -40,7 +40,7 @@ export class SqlDdl {
   constructor(
     private target: SqlTarget,
     private readonly changefeed: ChangefeedId,
-    private readonly job: DoneJob,
+    private readonly job: CommittedDdlJob,
   ) {}
 
   begin(context: CaptureContext): void {

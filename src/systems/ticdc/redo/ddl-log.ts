@@ -1,6 +1,6 @@
-import { ddlFile, jobText } from '../../../formats/redo-log.ts';
+import { ddlFile, ddlJobText } from '../../../formats/redo-log.ts';
 import type { AwaitedReply } from '../../../model/awaited.ts';
-import type { DoneJob } from '../../../model/catalogue.ts';
+import type { CommittedDdlJob } from '../../../model/catalogue.ts';
 import type { ChangefeedId, ProcessId } from '../../../model/ids.ts';
 import { jobKey } from '../../../model/record-key.ts';
 import { TS_MAX, type Ts } from '../../../model/ts.ts';
@@ -14,7 +14,7 @@ import { REQUEST_BYTES, storeRequest } from './store.ts';
 /** Writes the schema changes that the owner pulls into the redo log, in their order (tiflow: cdc/owner/ddl_manager.go). */
 export class DdlLog {
   /** The first is on its way. */
-  private jobs: readonly DoneJob[] = [];
+  private jobs: readonly CommittedDdlJob[] = [];
   private request = storeRequest();
 
   constructor(private readonly changefeed: ChangefeedId) {}
@@ -30,7 +30,7 @@ export class DdlLog {
     return this.request.refusal;
   }
 
-  add(job: DoneJob): void {
+  add(job: CommittedDdlJob): void {
     this.jobs = [...this.jobs, job];
   }
 
@@ -45,7 +45,7 @@ export class DdlLog {
       return;
     const { changefeed } = this;
     const id = requestNumber(context);
-    const body = jobText(job);
+    const body = ddlJobText(job);
     const put: PutObject = {
       ...{ kind: 's3.put', bytes: REQUEST_BYTES + body.length, id, changefeed, body },
       path: ddlFile(context.env.capture, changefeed, job.ts, id),

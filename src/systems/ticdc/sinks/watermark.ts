@@ -1,6 +1,6 @@
 import { unreachable } from '../../../base/assert.ts';
 import { canalWatermark } from '../../../formats/canal-json.ts';
-import { openWatermark } from '../../../formats/open-protocol.ts';
+import { encodeOpenWatermark } from '../../../formats/open-protocol.ts';
 import { metadataPath, metadataText } from '../../../formats/storage-paths.ts';
 import type { ChangefeedId } from '../../../model/ids.ts';
 import { parseSinkUri } from '../../../model/sink-uri.ts';
@@ -68,7 +68,7 @@ function produceWatermark(
   const message =
     target.protocol === 'canal-json'
       ? { key: '', value: canalWatermark(checkpoint, ctx.wallMs()) }
-      : openWatermark(checkpoint);
+      : encodeOpenWatermark(checkpoint);
   const record: QueueRecord = { ...message, changes: [], watermark: checkpoint };
   const { topic, partitions, partitionsGiven } = target;
   const batches = Array.from({ length: partitions }, (_, partition) => ({ partition, records: [record] }));

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { US_PER_S } from '../../../model/time.ts';
-import type { Refusal, RoundKind } from '../../../model/waits.ts';
+import type { VoterRefusalReason, QuorumRoundKind } from '../../../model/waits.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { Store } from './state.ts';
 
@@ -10,7 +10,7 @@ import type { Store } from './state.ts';
  */
 
 export interface Question {
-  readonly what: Exclude<RoundKind, 'commit'>;
+  readonly what: Exclude<QuorumRoundKind, 'commit'>;
   readonly region: RegionId;
   readonly asker: StoreId;
   readonly term: number;
@@ -20,7 +20,7 @@ export interface Question {
 export interface GivenAnswer {
   readonly term: number;
   readonly atUs: number;
-  readonly refusal: Refusal | null;
+  readonly refusal: VoterRefusalReason | null;
   readonly other: number;
 }
 
@@ -39,7 +39,7 @@ export function answerTo(s: Store, question: Question): GivenAnswer | undefined 
 export function noteAnswer(
   s: Store,
   question: Question,
-  refusal: Refusal | null,
+  refusal: VoterRefusalReason | null,
   other: number,
   ctx: Context,
 ): void {
@@ -52,7 +52,7 @@ export function noteAnswer(
 export function noteRepeatedAnswer(
   s: Store,
   question: Question,
-  refusal: Refusal | null,
+  refusal: VoterRefusalReason | null,
   other: number,
   ctx: Context,
 ): void {

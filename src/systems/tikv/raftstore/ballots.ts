@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../../model/time.ts';
-import type { Refusal } from '../../../model/waits.ts';
+import type { VoterRefusalReason } from '../../../model/waits.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { RegionRaftMessage } from '../msg.ts';
@@ -67,7 +67,7 @@ export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Con
 export function answerCandidate(
   s: Store,
   { region, fromStore: asker, message }: RegionRaftMessage,
-  refusal: Refusal | null,
+  refusal: VoterRefusalReason | null,
   other: number,
   ctx: Context,
 ): void {

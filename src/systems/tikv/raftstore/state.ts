@@ -44,7 +44,7 @@ import type {
   ReplicaObserver,
   TxnServer,
 } from './observers.ts';
-import { followSwitch, ruleFlags } from '../../../model/rule-flags.ts';
+import { bindFlagsToSwitch, ruleFlags } from '../../../model/rule-flags.ts';
 import { RAFT_RULES, STORE_RULES, type StoreRules } from './rules.ts';
 
 /** How a store is set up. Shared by all its incarnations and clones. */
@@ -453,8 +453,8 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
     rules: { off: RAFT_RULES.filter(([id]) => !ruleOn(rules, id)).map(([, name]) => name) },
   });
   // The core reads only its settings, and knows of no switch.
-  for (const [id, , flag] of RAFT_RULES) followSwitch(settings.rules, rules, { [flag]: id });
-  if (raft.preVote) followSwitch(settings, rules, { preVote: 'R-PREVOTE' });
-  if (raft.checkQuorum) followSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });
+  for (const [id, , flag] of RAFT_RULES) bindFlagsToSwitch(settings.rules, rules, { [flag]: id });
+  if (raft.preVote) bindFlagsToSwitch(settings, rules, { preVote: 'R-PREVOTE' });
+  if (raft.checkQuorum) bindFlagsToSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });
   return settings;
 }

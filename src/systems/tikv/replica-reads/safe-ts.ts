@@ -18,7 +18,7 @@ import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { decodeRawKey } from '../../../model/key.ts';
-import type { Held } from '../../../model/words/held.ts';
+import type { HoldReason } from '../../../model/words/held.ts';
 import { ruleFlags } from '../../../model/rule-flags.ts';
 
 /** The locks of a Region, as its leader has followed them since its scan at this term and version. */
@@ -108,7 +108,7 @@ export class SafeTsResolver {
   }
 
   /** What kept the newest round from advancing a Region that this store leads. */
-  blame(peer: Peer, nowUs: number): Held | null {
+  blame(peer: Peer, nowUs: number): HoldReason | null {
     const { withoutTs, unconfirmed, heldBy: guard, candidate } = this.rounds.last;
     const locks = this.locksOf(peer);
     if (peer.mergeState !== null) return ['held.merge-source'];

@@ -17,7 +17,7 @@ import { ReadProgress } from './read-progress.ts';
 import { SafeTsResolver } from './safe-ts.ts';
 import type { Region } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
-import type { Held } from '../../../model/words/held.ts';
+import type { HoldReason } from '../../../model/words/held.ts';
 
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
@@ -101,7 +101,7 @@ export class ReplicaReads implements ReplicaObserver {
     readonly region: Region;
     readonly isLeader: boolean;
     readonly ts: Ts;
-    readonly heldBy: Held | null;
+    readonly heldBy: HoldReason | null;
   }[] {
     return [...this.s.peers.values()]
       .filter(({ initialized }) => initialized)
@@ -109,7 +109,8 @@ export class ReplicaReads implements ReplicaObserver {
         const { region, isLeader, appliedIndex } = peer;
         const index = this.progress.awaitedIndex(peer);
         const own = isLeader ? this.resolver.blame(peer, nowUs) : null;
-        const heldBy: Held | null = index === null ? own : ['held.index-not-applied', index, appliedIndex];
+        const heldBy: HoldReason | null =
+          index === null ? own : ['held.index-not-applied', index, appliedIndex];
         return { region, isLeader, ts: this.progress.safeTs(peer), heldBy };
       });
   }

@@ -3,7 +3,7 @@ import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { hasQuorum, isVoter, sameEpoch } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { minTs } from '../../../model/ts.ts';
-import type { Refusal } from '../../../model/waits.ts';
+import type { VoterRefusalReason } from '../../../model/waits.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, LeaderInfo } from '../msg.ts';
@@ -157,7 +157,7 @@ export function acknowledge(s: Store, round: Round, store: StoreId, regions: rea
 }
 
 /** R-CHECK-LEADER, R-CHECK-EPOCH: null if this store sees the same leader, term and epoch. */
-export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): Refusal | null {
+export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): VoterRefusalReason | null {
   const peer = s.peers.get(info.region);
   if (peer === undefined) return 'no-replica';
   if (peer.raft.lead !== info.peer || peer.raft.term !== info.term) return 'term';

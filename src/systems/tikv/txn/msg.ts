@@ -1,5 +1,5 @@
 import type { RegionId } from '../../../model/ids.ts';
-import type { ReadWay } from '../../../model/reads.ts';
+import type { ReadMethod } from '../../../model/reads.ts';
 import type { RegionEpoch } from '../../../model/region.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Message } from '../../../sim/actor.ts';
@@ -95,7 +95,7 @@ export interface KvGetResponse extends KvResponse {
   readonly kind: 'kv.get-response';
   readonly value: string | null;
   /** How it was served, if the request had a `mode` and there is no error. */
-  readonly way?: ReadWay;
+  readonly way?: ReadMethod;
   /** Of the version read, TS_ZERO when there is none. */
   readonly commitTs: Ts;
 }

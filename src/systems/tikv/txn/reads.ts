@@ -1,7 +1,7 @@
 import { ruleOn } from '../../../model/config.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { encodeRawKey } from '../../../model/key.ts';
-import type { ReadWay } from '../../../model/reads.ts';
+import type { ReadMethod } from '../../../model/reads.ts';
 import { isRecordKey } from '../../../model/record-key.ts';
 import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
@@ -22,13 +22,13 @@ import { checkRequest, traceRefused } from './check.ts';
 import type { KeyError, KvGet, KvScanLock, LockInfo, TxnReadMessage, TxnReadResponse } from './msg.ts';
 
 /** What a read found, or why nothing. */
-interface Found {
+interface ReadResult {
   readonly bytes: number;
   readonly error?: RegionError | null;
   readonly keyError?: KeyError | null;
   readonly value?: string | null;
   readonly commitTs?: Ts;
-  readonly way?: ReadWay;
+  readonly way?: ReadMethod;
   readonly locks?: readonly LockInfo[];
 }
 
@@ -77,7 +77,7 @@ export class TxnReads {
     this.refuse(from, message, error, null, ctx);
   }
 
-  read(from: ProcessId, message: TxnReadMessage, way: ReadWay, ctx: Context): void {
+  read(from: ProcessId, message: TxnReadMessage, way: ReadMethod, ctx: Context): void {
     const { s } = this;
     // First the promise that nothing will commit at or below this ts unseen, then the look. A safe ts has made it already (tikv#10443).
     if (way !== 'stale') s.locks.updateMaxTs(message.ts);
@@ -87,7 +87,7 @@ export class TxnReads {
     else if (peer !== undefined) this.scanLock(from, message, peer.region, ctx);
   }
 
-  private get(from: ProcessId, message: KvGet, way: ReadWay, ctx: Context): void {
+  private get(from: ProcessId, message: KvGet, way: ReadMethod, ctx: Context): void {
     const { s } = this;
     const { ts, bypass } = message;
     // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
@@ -157,7 +157,7 @@ function keysOf(message: TxnReadMessage): readonly string[] {
   return message.startKey === '' ? [] : [message.startKey];
 }
 
-function answer(from: ProcessId, message: TxnReadMessage, found: Found, ctx: Context): void {
+function answer(from: ProcessId, message: TxnReadMessage, found: ReadResult, ctx: Context): void {
   const { bytes, error = null, keyError = null, value = null, commitTs = TS_ZERO, locks = [] } = found;
   const { request, call } = message;
   const head = { bytes, request, call, error, keyError };

@@ -4,27 +4,34 @@ import { fail, type Result } from '../../../base/result.ts';
 import type { Action } from '../../../model/command.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { formatAction } from '../../../scenario/actions/index.ts';
-import type { Refused } from '../../../worker/protocol.ts';
+import type { RefusalReason } from '../../../worker/protocol.ts';
 import { refTo } from '../../base/refs.ts';
-import type { Question } from '../../offers/offer.ts';
+import type { FormRequest } from '../../offers/offer.ts';
 import { usePage } from '../../state/context.ts';
 import { frameWithMessage } from '../../state/messages.ts';
 import type { UiState } from '../../state/store.ts';
 import { say } from '../../strings/index.ts';
-import { Sheet } from '../../widgets/dialog.tsx';
-import { actionOf, entriesOf, type Problems, problemsOf, readTyped, withFaultId } from './entries.ts';
+import { ModalDialog } from '../../widgets/dialog.tsx';
+import {
+  actionOf,
+  initialFieldTexts,
+  type Problems,
+  problemsOf,
+  parseTypedAction,
+  withFaultId,
+} from './entries.ts';
 import { FieldRow, Problem } from './field-row.tsx';
-import { fieldsOf, kindOf, momentField, wordsOfForm, wordsOfKind } from './fields.ts';
+import { fieldsOf, kindOf, momentField, formStrings, actionKindStrings } from './fields.ts';
 import { optionsOf } from './options.ts';
 import { readValue, textOfValue } from './values.ts';
 import './form.css';
 
 interface Props {
-  readonly question: Question;
+  readonly question: FormRequest;
   /** The time of the command being edited. If given, the form gets a field for the time too. */
   readonly at?: SimTime;
   /** Called with the completed action. Returning a refusal keeps the form open. */
-  readonly onSubmit: (action: Action, at: SimTime) => Promise<Refused | null>;
+  readonly onSubmit: (action: Action, at: SimTime) => Promise<RefusalReason | null>;
   readonly onClose: () => void;
   /** Extra buttons for the form's footer. */
   readonly children?: ReactNode;
@@ -36,7 +43,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const [frame] = useState(() => frameFor(question, store.getState()));
   const moment = momentField(say.timeline.edit.at, store.getState().untilUs);
   const [draft, setDraft] = useState(() => withFaultId(question.action, store.getState().commands));
-  const [entries, setEntries] = useState(() => entriesOf(draft, frame));
+  const [entries, setEntries] = useState(() => initialFieldTexts(draft, frame));
   const [when, setWhen] = useState(textOfValue(moment, at ?? 0));
   // The command text that the user typed; null while that text is generated from the fields.
   const [typed, setTyped] = useState<string | null>(null);
@@ -45,7 +52,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const isBusy = useRef(false);
   usePausedRun();
 
-  const words = wordsOfForm();
+  const words = formStrings();
   const rows = fieldsOf(draft).map((field) => ({ field, options: optionsOf(kindOf(draft), field, frame) }));
   const asks = question.asks ?? (rows.find(({ options }) => options === null) ?? rows[0])?.field.name;
   const action = typed === null ? actionOf(draft, entries, frame) : typedAction(typed);
@@ -54,10 +61,10 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const type = (text: string) => {
     setTyped(text);
     setProblems({});
-    const read = readTyped(text);
+    const read = parseTypedAction(text);
     if (!read.ok) return;
     setDraft(read.value);
-    setEntries(entriesOf(read.value, frame));
+    setEntries(initialFieldTexts(read.value, frame));
   };
   const attempt = async (): Promise<Problems | null> => {
     const us = readValue(moment, when);
@@ -77,8 +84,8 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   };
 
   return (
-    <Sheet
-      title={wordsOfKind(draft)[0]}
+    <ModalDialog
+      title={actionKindStrings(draft)[0]}
       intro={words.notes[kindOf(draft)]}
       width="form"
       focus={first}
@@ -121,14 +128,14 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
           </button>
         </footer>
       </form>
-    </Sheet>
+    </ModalDialog>
   );
 }
 
 function CommandText({ text, onChange }: { text: string; onChange: (text: string) => void }) {
   return (
     <details>
-      <summary>{wordsOfForm().asText}</summary>
+      <summary>{formStrings().asText}</summary>
       <input
         className="field num"
         aria-label={say.timeline.edit.action}
@@ -143,7 +150,7 @@ function CommandText({ text, onChange }: { text: string; onChange: (text: string
 }
 
 function typedAction(text: string): Result<Action, Problems> {
-  const read = readTyped(text);
+  const read = parseTypedAction(text);
   return read.ok ? read : fail({ '': read.error });
 }
 
@@ -151,7 +158,7 @@ function typedAction(text: string): Result<Action, Problems> {
  * Returns the frame that the form takes its choices from. It includes the action's message even after arrival, since the stage still draws
  * that message.
  */
-function frameFor({ action }: Question, state: UiState) {
+function frameFor({ action }: FormRequest, state: UiState) {
   const frame = 'message' in action ? frameWithMessage(state, refTo.message(action.message)) : state.frame;
   return must(frame, 'the frame of a form');
 }

@@ -1,20 +1,20 @@
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { findFault } from '../../../faults/index.ts';
-import { DECLARATIONS } from '../../../model/actions/index.ts';
+import { ACTION_DECLARATIONS } from '../../../model/actions/index.ts';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
-import type { Draft } from '../../../scenario/actions/index.ts';
+import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
 import { isMalformed } from '../../../scenario/actions/shapes.ts';
-import type { Refused } from '../../../worker/protocol.ts';
-import { tellOnStage } from '../../base/cause-words.ts';
+import type { RefusalReason } from '../../../worker/protocol.ts';
+import { describeCause } from '../../base/cause-words.ts';
 import { tell } from '../../strings/index.ts';
-import { faultOf, type Field, fieldsOf, kindOf, type Value, wordsOfForm } from './fields.ts';
+import { faultOf, type Field, fieldsOf, kindOf, type Value, formStrings } from './fields.ts';
 import { optionsOf } from './options.ts';
-import { expectationOf, readValue, textOfValue } from './values.ts';
+import { expectedInputText, readValue, textOfValue } from './values.ts';
 
 /** The text in each field of a form, by field name. */
-export type Entries = Readonly<Record<string, string>>;
+export type FieldTexts = Readonly<Record<string, string>>;
 
 /** Validation errors by field name. An error of the whole action has the name ''. */
 export type Problems = Readonly<Record<string, string>>;
@@ -23,9 +23,9 @@ export type Problems = Readonly<Record<string, string>>;
  * Returns the initial text of each field: the draft's value, or else the default. A required field with neither takes the declared example,
  * or the first choice.
  */
-export function entriesOf(draft: Draft, frame: Frame): Entries {
+export function initialFieldTexts(draft: DraftAction, frame: Frame): FieldTexts {
   const given = valuesOf(draft);
-  const parsed = parseAction(DECLARATIONS[draft.do].example);
+  const parsed = parseAction(ACTION_DECLARATIONS[draft.do].example);
   const example = faultOf(draft)?.example ?? (parsed.ok ? valuesOf(parsed.value) : {});
   const suggested = (field: Field) => {
     const options = optionsOf(kindOf(draft), field, frame)?.map(([value]) => value);
@@ -41,7 +41,7 @@ export function entriesOf(draft: Draft, frame: Frame): Entries {
 }
 
 /** Builds an action from the draft and the form's field texts, or returns the errors. Values that were not edited stay as in the draft. */
-export function actionOf(draft: Draft, entries: Entries, frame: Frame): Result<Action, Problems> {
+export function actionOf(draft: DraftAction, entries: FieldTexts, frame: Frame): Result<Action, Problems> {
   const given = valuesOf(draft);
   const fields = fieldsOf(draft);
   const values: Record<string, Value> = {};
@@ -62,15 +62,15 @@ export function actionOf(draft: Draft, entries: Entries, frame: Frame): Result<A
   return fail(name in entries ? { [name]: line } : { '': action.error });
 }
 
-function readField(draft: Draft, field: Field, text: string, frame: Frame): Result<Value> {
+function readField(draft: DraftAction, field: Field, text: string, frame: Frame): Result<Value> {
   if (text === '' && optionsOf(kindOf(draft), field, frame) !== null)
-    return fail(wordsOfForm().expected.choice);
+    return fail(formStrings().expected.choice);
   const read = readValue(field, text);
-  return read.ok && isMalformed(draft.do, field.name, read.value) ? fail(expectationOf(field)) : read;
+  return read.ok && isMalformed(draft.do, field.name, read.value) ? fail(expectedInputText(field)) : read;
 }
 
 /** Parses an action that the user typed. Unlike in a document, a fault must have the parameters that the catalogue declares. */
-export function readTyped(text: string): Result<Action> {
+export function parseTypedAction(text: string): Result<Action> {
   const action = parseAction(text.trim());
   if (!action.ok || action.value.do !== 'fault') return action;
   const kind = findFault(action.value.fault);
@@ -79,17 +79,17 @@ export function readTyped(text: string): Result<Action> {
 }
 
 /** Puts the engine's refusal beside the last field whose value it names. Names come before numbers, which may be equal by chance. */
-export function problemsOf(refusal: Refused, action: Action, frame: Frame): Problems {
+export function problemsOf(refusal: RefusalReason, action: Action, frame: Frame): Problems {
   if (typeof refusal === 'string') return { '': refusal };
   const values = valuesOf(action);
   const parts: readonly unknown[] = refusal;
   const named = fieldsOf(action).filter(({ name }) => name in values && parts.includes(values[name]));
   const field = named.findLast(({ name }) => typeof values[name] === 'string') ?? named.at(-1);
-  return { [field?.name ?? '']: tellOnStage(refusal, frame) };
+  return { [field?.name ?? '']: describeCause(refusal, frame) };
 }
 
 /** Gives a new fault an id that no other command has, so that the fault can be healed later. */
-export function withFaultId(draft: Draft, commands: readonly Action[]): Draft {
+export function withFaultId(draft: DraftAction, commands: readonly Action[]): DraftAction {
   if (draft.do !== 'fault' || draft.id !== undefined) return draft;
   for (let number = 1; ; number++) {
     const id = `${kindOf(draft)}-${number}`;
@@ -97,6 +97,6 @@ export function withFaultId(draft: Draft, commands: readonly Action[]): Draft {
   }
 }
 
-function valuesOf(draft: Draft): Readonly<Record<string, Value>> {
+function valuesOf(draft: DraftAction): Readonly<Record<string, Value>> {
   return draft.do === 'fault' ? (draft.with ?? {}) : { ...draft };
 }

@@ -1,6 +1,6 @@
 import { type Ref, useId, useState } from 'react';
 import { useRealIds } from '../../widgets/use-ids.ts';
-import { type Field, wordsOfForm } from './fields.ts';
+import { type Field, formStrings } from './fields.ts';
 import type { Option } from './options.ts';
 import { isBareNumber } from './values.ts';
 
@@ -19,7 +19,7 @@ export function FieldRow({ field, options, text, problem, ref, onChange }: Props
   const id = useId();
   const named = useRealIds();
   const [initial] = useState(text);
-  const words = wordsOfForm();
+  const words = formStrings();
   const control = {
     id,
     ref,

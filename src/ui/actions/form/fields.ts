@@ -1,11 +1,11 @@
 import { FAULTS, type FaultParam } from '../../../faults/index.ts';
 import type { Param, ValueKind } from '../../../model/actions/declaration.ts';
-import { ACTION_KINDS, DECLARATIONS } from '../../../model/actions/index.ts';
+import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../../model/actions/index.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
-import type { Draft } from '../../../scenario/actions/index.ts';
+import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { formEn } from '../../strings/en/form.ts';
-import type { FormWords, KindWords } from '../../strings/form-words.ts';
-import { lateWords } from '../../strings/index.ts';
+import type { FormStrings, ActionFormStrings } from '../../strings/form-words.ts';
+import { lazyStrings } from '../../strings/index.ts';
 
 /** A parameter of an action or of a fault, as the form shows it. */
 export interface Field extends Pick<Param, 'optional' | 'min' | 'max' | 'choices' | 'tso'> {
@@ -17,52 +17,52 @@ export interface Field extends Pick<Param, 'optional' | 'min' | 'max' | 'choices
   /** The default of a fault's parameter. */
   readonly standard: Value | null;
   /** The unit assumed for a number typed without one. */
-  readonly unit: keyof typeof SCALES;
+  readonly unit: keyof typeof UNIT_SCALES;
 }
 
 export type Value = string | number;
 
 /** Factors from a form's units to those of actions, which are microseconds and parts per million. */
-export const SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as const;
+export const UNIT_SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as const;
 
 const LONG_DURATIONS = new Set(['forUs', 'targetTs', 'safeInterval', 'gcttl']);
 
 /** An empty draft of every action and fault. */
-export const DECLARED: readonly Draft[] = ACTION_KINDS.flatMap((kind): Draft[] =>
-  kind === 'fault' ? FAULTS.map(({ id }) => ({ do: kind, fault: id })) : [{ do: kind } as Draft],
+export const EMPTY_DRAFTS: readonly DraftAction[] = ACTION_KINDS.flatMap((kind): DraftAction[] =>
+  kind === 'fault' ? FAULTS.map(({ id }) => ({ do: kind, fault: id })) : [{ do: kind } as DraftAction],
 );
 
-export function wordsOfForm(): FormWords {
-  return lateWords('form', formEn);
+export function formStrings(): FormStrings {
+  return lazyStrings('form', formEn);
 }
 
-export function faultOf(draft: Draft) {
+export function faultOf(draft: DraftAction) {
   return draft.do === 'fault' ? FAULTS.find(({ id }) => id === draft.fault) : undefined;
 }
 
 /** Returns the draft's kind of action or, for a fault, its kind of fault. */
-export function kindOf(draft: Draft): string {
+export function kindOf(draft: DraftAction): string {
   return faultOf(draft)?.id ?? draft.do;
 }
 
-export function wordsOfKind(draft: Draft, { kinds } = wordsOfForm()): KindWords {
+export function actionKindStrings(draft: DraftAction, { kinds } = formStrings()): ActionFormStrings {
   return kinds[kindOf(draft)] ?? kinds[draft.do];
 }
 
-export function fieldsOf(draft: Draft): readonly Field[] {
-  const [, labels] = wordsOfKind(draft);
+export function fieldsOf(draft: DraftAction): readonly Field[] {
+  const [, labels] = actionKindStrings(draft);
   return paramsOf(draft).map((param) => {
     const [label = '', ifEmpty = ''] = [labels[param.name]].flat();
     return { ...param, label, ifEmpty, unit: unitOf(param) };
   });
 }
 
-function paramsOf(draft: Draft): readonly Omit<Field, 'label' | 'ifEmpty' | 'unit'>[] {
+function paramsOf(draft: DraftAction): readonly Omit<Field, 'label' | 'ifEmpty' | 'unit'>[] {
   if (draft.do === 'fault')
     return faultOf(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
   // The engine fills in the only parameter of `continueRun`.
   if (draft.do === 'continueRun') return [];
-  return Object.entries<Param>(DECLARATIONS[draft.do].params).map(([name, param]) => ({
+  return Object.entries<Param>(ACTION_DECLARATIONS[draft.do].params).map(([name, param]) => ({
     ...param,
     name,
     standard: null,

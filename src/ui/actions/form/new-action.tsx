@@ -1,20 +1,20 @@
 import type { Action } from '../../../model/command.ts';
-import type { Question } from '../../offers/offer.ts';
-import { actAlone } from '../../state/act-alone.ts';
+import type { FormRequest } from '../../offers/offer.ts';
+import { applyClick } from '../../state/act-alone.ts';
 import { usePage } from '../../state/context.ts';
 import { refusalsOf } from '../judge.ts';
 import { needsTestWrite } from '../take-verb.ts';
 import { ActionForm } from './action-form.tsx';
 
 /** Asks for the values of an action, and carries it out as a button of the stage would. */
-export function NewAction({ question }: { question: Question }) {
+export function NewAction({ question }: { question: FormRequest }) {
   const page = usePage();
   const { store, controller } = page;
   const submit = async (action: Action) => {
     // Check with the engine first, so that a refusal shows in the form and not in a toast.
     const [refusal] = await refusalsOf(page, [action]);
     if (refusal) return refusal;
-    const done = await actAlone(controller, action, needsTestWrite(store.getState()));
+    const done = await applyClick(controller, action, needsTestWrite(store.getState()));
     return done.ok ? null : done.error;
   };
   return (

@@ -1,11 +1,11 @@
 import type { Frame, ProcessRow } from '../../../model/frame.ts';
 import { errorsOf } from '../../../model/target-errors.ts';
-import { tellOnStage } from '../../base/cause-words.ts';
+import { describeCause } from '../../base/cause-words.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
-import { processWords } from '../../offers/process-offers.ts';
+import { processDisplayName } from '../../offers/process-offers.ts';
 import { say } from '../../strings/index.ts';
-import { type Field, type Value, wordsOfForm } from './fields.ts';
+import { type Field, type Value, formStrings } from './fields.ts';
 
 export type Option = readonly [value: Value, words: string];
 
@@ -32,7 +32,7 @@ export function optionsOf(kind: string, field: Field, frame: Frame): readonly Op
   const processes = () =>
     frame.processes
       .filter((row) => APPLIES_TO[kind]?.(row) ?? true)
-      .map(({ id }): Option => [id, processWords(frame, id)]);
+      .map(({ id }): Option => [id, processDisplayName(frame, id)]);
   switch (field.type) {
     case 'choice':
       return field.choices.map((choice) => [choice, choiceWords(choice)]);
@@ -69,7 +69,7 @@ function existing(name: string, frame: Frame): readonly Option[] | null {
     case 'txn':
       return plain(frame.transactions?.open.flatMap((txn) => txn.name ?? []));
     case 'id':
-      return frame.faults.map(({ id, says }) => [id, tellOnStage(says, frame)]);
+      return frame.faults.map(({ id, says }) => [id, describeCause(says, frame)]);
     case 'region':
       return [[0, choiceWords('all')], ...regionsOf(frame)];
     case 'message':
@@ -78,7 +78,7 @@ function existing(name: string, frame: Frame): readonly Option[] | null {
         ...new Map(
           frame.flights.map(({ id, label, from, to }) => [
             Math.floor(id),
-            say.arrow.name(label, processWords(frame, from), processWords(frame, to)),
+            say.arrow.name(label, processDisplayName(frame, from), processDisplayName(frame, to)),
           ]),
         ),
       ];
@@ -92,7 +92,7 @@ function plain(names: readonly string[] = []): Option[] {
 }
 
 function choiceWords(choice: string): string {
-  return wordsOfForm().choices[choice] ?? choice;
+  return formStrings().choices[choice] ?? choice;
 }
 
 function regionsOf({ regions }: Frame): Option[] {

@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../../../base/result.ts';
 import { parseSignedDuration, US_PER_S } from '../../../model/time.ts';
 import { tsOfWire } from '../../../model/wire-time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { type Field, SCALES, type Value, wordsOfForm } from './fields.ts';
+import { type Field, UNIT_SCALES, type Value, formStrings } from './fields.ts';
 
 /** Converts a form field's value to text in human units, and back. */
 
@@ -22,7 +22,7 @@ const EXAMPLES: Partial<Record<Field['type'], string>> = {
 };
 
 export function textOfValue({ type, unit }: Field, value: Value): string {
-  return String(typeof value === 'string' || type === 'seconds' ? value : value / SCALES[unit]);
+  return String(typeof value === 'string' || type === 'seconds' ? value : value / UNIT_SCALES[unit]);
 }
 
 /** True if the text is a number without a unit, so that the field's own unit applies. */
@@ -38,14 +38,14 @@ export function readValue(field: Field, typed: string): Result<Value> {
   if (field.choices.includes(text) || (field.tso === true && tsOfWire(text) !== null)) return ok(text);
   const value = numberOf(text, unit);
   if (value === null || !Number.isInteger(value) || (max > min && (value < min || value > max)))
-    return fail(expectationOf(field));
+    return fail(expectedInputText(field));
   // Adding zero turns -0 into 0.
   return ok(type === 'seconds' ? value / US_PER_S : value + 0);
 }
 
 function numberOf(text: string, unit: Field['unit']): number | null {
   const bare = unit === '%' ? text.replace(/ ?%$/, '') : text;
-  if (NUMBER.test(bare)) return unit === '' ? Number(bare) : Math.round(Number(bare) * SCALES[unit]);
+  if (NUMBER.test(bare)) return unit === '' ? Number(bare) : Math.round(Number(bare) * UNIT_SCALES[unit]);
   return unit === 'ms' || unit === 's' ? parseSignedDuration(text.replace(/^\+/, '')) : null;
 }
 
@@ -61,15 +61,15 @@ function tidied(text: string): string {
 }
 
 /** Returns a sentence that says what input the field expects. */
-export function expectationOf({ type, unit, min, max }: Field): string {
-  const { expected } = wordsOfForm();
+export function expectedInputText({ type, unit, min, max }: Field): string {
+  const { expected } = formStrings();
   const example = EXAMPLES[type];
   if (example !== undefined) return expected.like(example);
   if (KEYS.has(type)) return expected.key(type === 'typedKey' ? LIMITS.typedKeyChars : LIMITS.nameChars);
   if (unit === '') return type === 'number' ? expected.whole(min, max) : expected.text(LIMITS.textChars);
   const bound = (value: number) => {
     const shown = unit === 'ms' && Math.abs(value) >= US_PER_S ? 's' : unit;
-    return `${value / SCALES[shown]} ${shown}`;
+    return `${value / UNIT_SCALES[shown]} ${shown}`;
   };
   return expected.range(bound(min), bound(max));
 }

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { Arrow } from '../../../model/fork.ts';
-import { tellArrow } from './tell-fork.ts';
+import type { CardArrow } from '../../../model/fork.ts';
+import { arrowLabel } from './tell-fork.ts';
 
 interface Line {
   readonly role: 'message' | 'saved' | 'harm';
@@ -15,7 +15,7 @@ const HEADS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
  * Draws the arrows for messages between cards, and from the cards to each ending. The cards' sizes depend on their text, so they are
  * measured.
  */
-export function Arrows({ arrows, hasMessages }: { arrows: readonly Arrow[]; hasMessages: boolean }) {
+export function Arrows({ arrows, hasMessages }: { arrows: readonly CardArrow[]; hasMessages: boolean }) {
   const svg = useRef<SVGSVGElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
   useLayoutEffect(() => {
@@ -41,7 +41,7 @@ export function Arrows({ arrows, hasMessages }: { arrows: readonly Arrow[]; hasM
   );
 }
 
-function linesIn(fork: HTMLElement, arrows: readonly Arrow[]): Line[] {
+function linesIn(fork: HTMLElement, arrows: readonly CardArrow[]): Line[] {
   const origin = fork.getBoundingClientRect();
   const boxes = (selector: string) =>
     [...fork.querySelectorAll(selector)]
@@ -61,7 +61,7 @@ function linesIn(fork: HTMLElement, arrows: readonly Arrow[]): Line[] {
     ...arrows.flatMap((arrow) => {
       const [from, to] = [cards[arrow.from], cards[arrow.to]];
       if (from === undefined || to === undefined) return [];
-      return messageLine(from, to, cards.slice(arrow.from + 1, arrow.to), tellArrow(arrow));
+      return messageLine(from, to, cards.slice(arrow.from + 1, arrow.to), arrowLabel(arrow));
     }),
   ];
 }

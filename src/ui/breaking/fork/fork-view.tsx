@@ -3,16 +3,16 @@ import { useMemo } from 'react';
 import type { CSSProperties } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { tellRule } from '../../strings/index.ts';
-import { useVenue, useWindowSize } from '../../widgets/use-venue.ts';
-import type { Both } from '../run-both.ts';
+import { translateRule } from '../../strings/index.ts';
+import { useDisplayMode, useWindowSize } from '../../widgets/use-venue.ts';
+import type { BreakResult } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
 import { LEAD_IN_PX } from './history/extents.ts';
-import { NAMES_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
 import { HistoryPicture } from './history/history-picture.tsx';
-import { misorderedIn } from './misordered.ts';
-import { moment, tellFork, words, type ToldCard } from './tell-fork.ts';
-import { tellHistory } from './history/tell-history.ts';
+import { misorderedValuesIn } from './misordered.ts';
+import { formatSeconds, describeFork, forkStrings, type DescribedCard } from './tell-fork.ts';
+import { labelHistory } from './history/tell-history.ts';
 import { useSteps } from './use-steps.ts';
 import './fork.css';
 
@@ -21,7 +21,7 @@ const WIDE_PX = 900;
 
 interface ForkProps {
   readonly fork: Fork;
-  readonly both: Both;
+  readonly both: BreakResult;
   readonly onOpen: (at: SimTime) => void;
 }
 
@@ -30,20 +30,20 @@ interface ForkProps {
  * above the lanes, which have bars instead. Below the pictures of both runs the cards form a single row.
  */
 export function ForkView({ fork, both, onOpen }: ForkProps) {
-  const { title, leadUp, open, step: stepLabel } = words();
+  const { title, leadUp, open, step: stepLabel } = forkStrings();
   const isWide = useWindowSize().w >= WIDE_PX;
   // On a large screen a history grows with the text around it. It never shrinks, since its labels would be too small.
-  const scale = Math.max(1, useVenue().unit);
+  const scale = Math.max(1, useDisplayMode().unit);
   const { told, race } = useMemo(() => {
-    const all = tellFork(fork, both);
-    return { told: all, race: fork.history && tellHistory(fork, fork.history, all.names) };
+    const all = describeFork(fork, both);
+    return { told: all, race: fork.history && labelHistory(fork, fork.history, all.names) };
   }, [fork, both]);
   const { cards, needs, keys } = told;
   const [stepped, move] = useSteps(cards.length);
   // A narrow screen always shows all cards, since it has no buttons to step through them.
   const shown = isWide ? stepped : cards.length;
-  const without = both.rule === null ? words().asItRan : words().without;
-  const pair = misorderedIn(fork);
+  const without = both.rule === null ? forkStrings().asItRan : forkStrings().without;
+  const pair = misorderedValuesIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
   const from = Math.max(
     0,
@@ -54,7 +54,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),
-    '--lead-in': `${(NAMES_PX + LEAD_IN_PX) * scale}px`,
+    '--lead-in': `${(LANE_NAMES_PX + LEAD_IN_PX) * scale}px`,
   } as CSSProperties;
   return (
     <section
@@ -91,7 +91,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
                 onClick={() => onOpen(card.at)}
               >
                 <small>
-                  <i>{i + 1}</i> <span className="num">{moment(card.at)}</span>{' '}
+                  <i>{i + 1}</i> <span className="num">{formatSeconds(card.at)}</span>{' '}
                   {card.isStep ? <em>{stepLabel}</em> : <span className="fork-who">{card.lane}</span>}
                 </small>{' '}
                 <span>
@@ -106,7 +106,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
       <Endings {...{ fork, both, told, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
-        <p>{[...keys, layout === 'race' ? words().stretched : ''].join(' ')}</p>
+        <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
       </div>
       {layout !== 'race' && <Arrows arrows={fork.arrows} hasMessages={layout === 'lanes'} />}
     </section>
@@ -119,8 +119,8 @@ function StepButtons({ shown, count, move }: { shown: number; count: number; mov
       <button
         type="button"
         className="btn"
-        aria-label={words().earlier}
-        title={`${words().earlier} (←)`}
+        aria-label={forkStrings().earlier}
+        title={`${forkStrings().earlier} (←)`}
         aria-disabled={shown <= 1}
         onClick={() => move(-1)}
       >
@@ -129,8 +129,8 @@ function StepButtons({ shown, count, move }: { shown: number; count: number; mov
       <button
         type="button"
         className="btn"
-        aria-label={words().further}
-        title={`${words().further} (→)`}
+        aria-label={forkStrings().further}
+        title={`${forkStrings().further} (→)`}
         aria-disabled={shown >= count}
         onClick={() => move(1)}
       >
@@ -140,20 +140,22 @@ function StepButtons({ shown, count, move }: { shown: number; count: number; mov
   );
 }
 
-type Told = ReturnType<typeof tellFork>;
+type Told = ReturnType<typeof describeFork>;
 
 function Endings(props: ForkProps & { told: Told; without: string; pair: readonly string[] | null }) {
   const { fork, both, told, without, pair, onOpen } = props;
   const { rule, searched } = both;
   const { tried, untried, together = [] } = searched;
-  const { open, withRule, withRuleAlways, noStep, endings } = words();
+  const { open, withRule, withRuleAlways, noStep, endings } = forkStrings();
   const step = fork.cards.findIndex(({ isStep }) => isStep);
   return (
     <div className="fork-endings">
       {rule === null ? (
         <div className="fork-saved" data-ending="harmed">
-          <h2>{untried === 0 ? words().noRule : words().noRuleFound}</h2>
-          <p>{together.length > 0 ? words().together(together) : words().tried(tried, untried)}</p>
+          <h2>{untried === 0 ? forkStrings().noRule : forkStrings().noRuleFound}</h2>
+          <p>
+            {together.length > 0 ? forkStrings().together(together) : forkStrings().tried(tried, untried)}
+          </p>
         </div>
       ) : (
         <div className="fork-saved" data-ending={fork.ending}>
@@ -161,7 +163,7 @@ function Endings(props: ForkProps & { told: Told; without: string; pair: readonl
             <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
             {step < 0 ? withRuleAlways : withRule(step + 1)}
           </h2>
-          <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
+          <p className="fork-rule">{firstSentence(translateRule(rule))}</p>
           <p>
             <span className="fork-instead">{told.instead.map(({ text }) => `${text} `)}</span>
             <strong>{endings[fork.ending]}</strong>
@@ -174,7 +176,7 @@ function Endings(props: ForkProps & { told: Told; without: string; pair: readonl
           <i aria-hidden="true">
             <X />
           </i>
-          <strong>{without}</strong> <span className="num">{moment(fork.origin.at)}</span>{' '}
+          <strong>{without}</strong> <span className="num">{formatSeconds(fork.origin.at)}</span>{' '}
           {pair !== null && (
             <span className="fork-order">
               <Marked text={pair.join(pair[0] === pair[1] ? ' = ' : ' < ')} pair={pair} />
@@ -191,7 +193,7 @@ function Endings(props: ForkProps & { told: Told; without: string; pair: readonl
 }
 
 function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean }) {
-  const { needs, moreCommands } = words();
+  const { needs, moreCommands } = forkStrings();
   const lead = needs(named, isProved);
   if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{lead}</p>;
   return (
@@ -212,7 +214,7 @@ function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean 
 /** Returns the first sentence of a rule's description. The rest is about the rule's settings. */
 const firstSentence = (text: string): string => text.replace(/(\. |。).+/, '$1');
 
-function roleOf({ isStep, events }: ToldCard): string {
+function roleOf({ isStep, events }: DescribedCard): string {
   if (isStep) return 'step';
   return events.some(({ kind }) => /^fault|crashed|paused/.test(kind)) ? 'fault' : 'event';
 }

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { traceOf, violationOf } from '../../../model/fork-testing.ts';
 import { composeTs } from '../../../model/ts.ts';
 import { forkWith } from '../testing.ts';
-import { misorderedIn } from './misordered.ts';
+import { misorderedValuesIn } from './misordered.ts';
 
 const ts = (physical: number) => composeTs(physical, 0);
 const marked = (origin: ReturnType<typeof violationOf>, trace = '') =>
-  misorderedIn(forkWith(traceOf(trace).cards, { origin }))?.map((text) => parseInt(text));
+  misorderedValuesIn(forkWith(traceOf(trace).cards, { origin }))?.map((text) => parseInt(text));
 const READ = violationOf(0, 'linearizability.read');
 
 test('the two timestamps, bounds or epochs of a violation are marked, the smaller first', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { traceOf, violationOf } from '../../../model/fork-testing.ts';
 import { bothWith, forkWith } from '../testing.ts';
-import { outsideQuotes, Quotes, unmarked } from './quotes.ts';
+import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
 
 const [FIRST, HARMED] = ['long-key-0001', 'long-key-0002'];
 
-function quotesOf(trace: string): Quotes {
+function quotesOf(trace: string): KeyValueFormatter {
   const origin = violationOf(0, 'linearizability.read', HARMED, 'a-long-client-name');
-  return new Quotes(
+  return new KeyValueFormatter(
     bothWith({}, [{ at: 0, do: 'get', key: 'j' }]),
     forkWith(traceOf(trace).cards, { origin }),
   );
@@ -23,26 +23,26 @@ test('long keys get letters, the harmed one first, and no letter is a key of the
 
 test('a key is called a key if it looks like a word, and before "=" only if it is a letter for one', () => {
   const quotes = quotesOf(`* 1 a raw.locked key=${HARMED}`);
-  expect(['cat', 't1_7', HARMED].map((key) => unmarked(quotes.key(key)))).toEqual([
+  expect(['cat', 't1_7', HARMED].map((key) => stripQuoteMarks(quotes.key(key)))).toEqual([
     'key cat',
     't1_7',
     'key k',
   ]);
-  expect(['cat', HARMED].map((key) => unmarked(quotes.bareKey(key)))).toEqual(['cat', 'key k']);
-  expect(unmarked(`Key ${quotes.key('cat')} is lost`)).toBe('Key cat is lost');
+  expect(['cat', HARMED].map((key) => stripQuoteMarks(quotes.bareKey(key)))).toEqual(['cat', 'key k']);
+  expect(stripQuoteMarks(`Key ${quotes.key('cat')} is lost`)).toBe('Key cat is lost');
 });
 
 test('a value is quoted, and long values are shortened so that they still differ', () => {
   const long = (end: string) => `${'x'.repeat(60)}${end}`;
   const quotes = quotesOf(`* 1 a raw.proposed value=${long('1')}\n* 2 a cdc.sent oldValue=${long('2')}`);
-  expect([unmarked(quotes.value('new')), quotes.value(null)]).toEqual(['“new”', 'nothing']);
-  expect(unmarked(quotes.value(long('1'))).length).toBeLessThan(60);
+  expect([stripQuoteMarks(quotes.value('new')), quotes.value(null)]).toEqual(['“new”', 'nothing']);
+  expect(stripQuoteMarks(quotes.value(long('1'))).length).toBeLessThan(60);
   expect(quotes.value(long('1'))).not.toBe(quotes.value(long('2')));
 });
 
 test('a rewrite leaves keys and quoted text alone', () => {
   const text = `one ${quotesOf('').bareKey('two')} three “four” "five" six`;
-  expect(unmarked(outsideQuotes(text, (words) => words.toUpperCase()))).toBe(
+  expect(stripQuoteMarks(rewriteOutsideQuotes(text, (words) => words.toUpperCase()))).toBe(
     'ONE two THREE “four” "five" SIX',
   );
 });

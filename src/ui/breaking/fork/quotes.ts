@@ -1,34 +1,36 @@
 import type { CardEvent, Fork } from '../../../model/fork.ts';
-import { put, type AnyStatement } from '../../../model/words/statement.ts';
-import { asBalance, keyInSentence, short } from '../../base/short.ts';
-import { say, spoken } from '../../strings/index.ts';
-import { BOUNDARY } from '../../strings/marked.ts';
-import type { Both } from '../run-both.ts';
+import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
+import { asBalance, keyInSentence, shortValue } from '../../base/short.ts';
+import { say, currentVocabulary } from '../../strings/index.ts';
+import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
+import type { BreakResult } from '../run-both.ts';
 
 /** Keys at least this long are replaced by a letter. It is the length of a workload's keys, such as `vd-t003k0000`. */
 const LONG_KEY = 12;
 const LETTERS = ['k', 'j', 'm', 'n', 'p', 'q', 'r', 's'];
 
-/** Marks a key or a value in a sentence, so that {@link outsideQuotes} leaves it alone. */
-const verbatim = (text: string): string => BOUNDARY + text + BOUNDARY;
+/** Marks a key or a value in a sentence, so that {@link rewriteOutsideQuotes} leaves it alone. */
+const verbatim = (text: string): string => MARKUP_BOUNDARY + text + MARKUP_BOUNDARY;
 
 /** Applies `rewrite` to a sentence, except for its keys, its values and anything else in quotation marks. */
-export function outsideQuotes(text: string, rewrite: (words: string) => string): string {
+export function rewriteOutsideQuotes(text: string, rewrite: (words: string) => string): string {
   return text
-    .split(new RegExp(`(“?${BOUNDARY}[^]*?${BOUNDARY}”?|“[^”]*”|"(?:[^"\\\\]|\\\\.)*")`))
+    .split(new RegExp(`(“?${MARKUP_BOUNDARY}[^]*?${MARKUP_BOUNDARY}”?|“[^”]*”|"(?:[^"\\\\]|\\\\.)*")`))
     .map((part, i) => (i % 2 === 0 ? rewrite(part) : part))
     .join('');
 }
 
 /** Removes the marks around a sentence's keys and values, and a doubled "key key" where the sentence already said "key". */
-export const unmarked = (text: string): string =>
-  text.replaceAll(new RegExp(`([Kk]ey) key (?=${BOUNDARY})`, 'g'), '$1 ').replaceAll(BOUNDARY, '');
+export const stripQuoteMarks = (text: string): string =>
+  text
+    .replaceAll(new RegExp(`([Kk]ey) key (?=${MARKUP_BOUNDARY})`, 'g'), '$1 ')
+    .replaceAll(MARKUP_BOUNDARY, '');
 
 /**
  * Formats the keys and values of one explanation, so that all its sentences agree. `fork` is null for the headline, which appears before
  * the search ends.
  */
-export class Quotes {
+export class KeyValueFormatter {
   /** A letter for each long key on a card, starting with the violation's key. No letter is itself a key of the run's commands or cards. */
   readonly letters: ReadonlyMap<string, string>;
   private readonly keys: readonly string[];
@@ -36,7 +38,7 @@ export class Quotes {
   private readonly quoted: readonly string[];
   private readonly values: readonly string[];
 
-  constructor({ scenario, damage }: Pick<Both, 'scenario' | 'damage'>, fork: Fork | null) {
+  constructor({ scenario, damage }: Pick<BreakResult, 'scenario' | 'damage'>, fork: Fork | null) {
     const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
     const events = [...(fork?.cards ?? []), ...(fork?.instead ?? [])].flatMap((card) => card.events);
     const keyOf = (each: object) => ('key' in each && typeof each.key === 'string' ? each.key : []);
@@ -81,14 +83,17 @@ export class Quotes {
     if (text === null) return say.breaking.nothing;
     // Two rows with the same balance may look alike on cards, but a violation that compares two rows must show how they differ.
     const compared = this.quoted.includes(text) ? this.quoted : [];
-    return asBalance(text, compared) ?? `“${verbatim(short(text, this.values))}”`;
+    return asBalance(text, compared) ?? `“${verbatim(shortValue(text, this.values))}”`;
   }
 
   /** Formats a violation with the log's wording, with its keys quoted. If a value equals its key, the first occurrence is the key. */
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
-    return put([id, ...about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part))], spoken());
+    return formatStatement(
+      [id, ...about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part))],
+      currentVocabulary(),
+    );
   }
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { messageOf, ms, traceOf, violationOf } from '../../../model/fork-testing.ts';
-import type { Card, Fork, SentMessage } from '../../../model/fork.ts';
+import type { EventCard, Fork, SentMessage } from '../../../model/fork.ts';
 import { composeTs } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import { compared } from '../../causes/receipt-data.ts';
-import type { Both } from '../run-both.ts';
+import { equalityReceipt } from '../../causes/receipt-data.ts';
+import type { BreakResult } from '../run-both.ts';
 import { bothWith, forkWith } from '../testing.ts';
-import { laneName, moment, tellArrow, tellFork } from './tell-fork.ts';
+import { laneName, formatSeconds, arrowLabel, describeFork } from './tell-fork.ts';
 
 const ts = (physical: number) => composeTs(physical, 0);
 const CRASH = '- process.crashed process=store-1';
@@ -16,14 +16,14 @@ const write = (sourceTs: number) =>
 const SLOW = messageOf('raft.batch', 'store-2>store-1', 100, 600);
 
 /** `first` changes the first card. */
-function told(trace: string, first: Partial<Card> = {}, more: Partial<Fork> = {}, both = bothWith()) {
+function told(trace: string, first: Partial<EventCard> = {}, more: Partial<Fork> = {}, both = bothWith()) {
   const cards = traceOf(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
-  return tellFork(forkWith(cards, more), both);
+  return describeFork(forkWith(cards, more), both);
 }
 const textOf = (...given: Parameters<typeof told>) => told(...given).cards[0]?.text;
 
 test('times are in seconds, and lanes have the names that the stage shows', () => {
-  expect(moment(ms(1250))).toBe('1.250 s');
+  expect(formatSeconds(ms(1250))).toBe('1.250 s');
   expect(['', 'store-1', 'r-store-2'].map(laneName)).toEqual(['Network', 'Store 1', 'Downstream store 2']);
 });
 
@@ -147,13 +147,13 @@ test('two needed commands are named, and further ones and all requests are folde
 });
 
 describe('after the first violation comes the total', () => {
-  const later = (more: Partial<Both>) => told('', {}, {}, bothWith(more)).later;
+  const later = (more: Partial<BreakResult>) => told('', {}, {}, bothWith(more)).later;
   const ROWS = { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } as const;
 
   test('of wrong rows or of a wrong sum, or else a later violation of another kind', () => {
     expect(later({ receipt: ROWS })).toBe('In all, by 2.000 s: 3 keys differ between the clusters.');
     const sum = (label: 'sum' | 'copiedSum') =>
-      compared({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
+      equalityReceipt({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
     expect(later({ receipt: sum('copiedSum') })).toContain('add up to 90 downstream, not 100');
     expect(later({ damage: violationOf(1500, 'linearizability.swapped', 'a') })).toContain('A swap of key a');
     expect([later({}), later({ receipt: sum('sum') }), later({ receipt: { ...ROWS, holds: true } })]).toEqual(
@@ -173,5 +173,5 @@ test.each<[string, SentMessage[]]>([
   ['resolved ts', [messageOf('cdc.resolved', 'a>b', 0, 1)]],
   ['via store 1 · delayed by 700 ms', [SLOW, messageOf('any', 'store-1>c', 600, 800)]],
 ])('an arrow is labelled "%s"', (label, messages) => {
-  expect(tellArrow({ from: 0, to: 1, messages })).toBe(label);
+  expect(arrowLabel({ from: 0, to: 1, messages })).toBe(label);
 });

@@ -1,22 +1,29 @@
 import { must } from '../../../base/assert.ts';
-import { isSlow, type Arrow, type Card, type CardEvent, type Fork, type Harm } from '../../../model/fork.ts';
+import {
+  isSlow,
+  type CardArrow,
+  type EventCard,
+  type CardEvent,
+  type Fork,
+  type TimedViolation,
+} from '../../../model/fork.ts';
 import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
-import { withStageNames } from '../../../model/log.ts';
+import { withDisplayNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { answerFor } from '../../../model/words/violations/cases.ts';
+import { matchViolation } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withZoneNames } from '../../base/zone-name.ts';
-import { stepWords } from '../../state/command-words.ts';
-import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
-import type { Names } from '../../strings/fork-words.ts';
-import { lateWords, tell } from '../../strings/index.ts';
+import { commandLabel } from '../../state/command-words.ts';
+import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
+import type { ForkFormatters } from '../../strings/fork-words.ts';
+import { lazyStrings, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
-import { outsideQuotes, Quotes, unmarked } from './quotes.ts';
-import type { Both } from '../run-both.ts';
+import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
+import type { BreakResult } from '../run-both.ts';
 import { shortTs } from '../../strings/format.ts';
 
-export interface ToldCard extends Card {
+export interface DescribedCard extends EventCard {
   readonly lane: string;
   /** The sentence that says what the process does wrong without the rule; '' on every card but the rule's step. */
   readonly lapse: string;
@@ -32,27 +39,28 @@ const isAnswer = (event: CardEvent): boolean =>
 /** True for a replicated write. Its card names the capture that sent it, which may have been replaced. */
 const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
-export const words = (): ForkWords => lateWords('fork', forkEn);
+export const forkStrings = (): ForkStrings => lazyStrings('fork', forkEn);
 
-export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
+export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
 /** Returns the texts of an explanation (a fork) in the page's language. */
-export function tellFork(fork: Fork, both: Both) {
+export function describeFork(fork: Fork, both: BreakResult) {
   const rule = both.rule?.id ?? '';
-  const quotes = new Quotes(both, fork);
+  const quotes = new KeyValueFormatter(both, fork);
   const names = namesIn(fork, quotes);
-  const tellCard = (card: Card): ToldCard => {
+  const tellCard = (card: EventCard): DescribedCard => {
     const who = card.process;
     const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
       (part) => part !== '',
     );
     const text = parts.map(sentence).join(' ');
     const lane = laneName(who);
-    const subject = text.startsWith(lane) && parts.length === 1 ? words().it : `${who} `;
-    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + words().lapses[rule]) : '' };
+    const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${who} `;
+    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + forkStrings().lapses[rule]) : '' };
   };
   const cards = fork.cards.map(tellCard);
-  const tellHarm = ({ says }: Harm) => sentence(answerFor(words().harms, says)?.(names) ?? quotes.tell(says));
+  const tellHarm = ({ says }: TimedViolation) =>
+    sentence(matchViolation(forkStrings().harms, says)?.(names) ?? quotes.tell(says));
   const later = laterIn(both, fork.origin, tellHarm);
   return {
     cards,
@@ -60,33 +68,36 @@ export function tellFork(fork: Fork, both: Both) {
     origin: tellHarm(fork.origin),
     later,
     instead: fork.instead.map(tellCard),
-    keys: [...quotes.letters].map(([key, letter]) => words().fullKey(letter, quotes.spelt(key))),
+    keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
     /** The formatters for keys and timestamps, in which every transaction on a card already has its number. */
     names,
   };
 }
 
-export const laneName = (who: string): string => (who === '' ? words().network : capitalized(named(who)));
+export const laneName = (who: string): string =>
+  who === '' ? forkStrings().network : capitalized(named(who));
 
 /** Prepares text that was built with an explanation's `names` for display: servers get their names, and the marks are removed. */
-export const finished = (text: string): string => unmarked(named(text));
+export const toDisplayText = (text: string): string => stripQuoteMarks(named(text));
 
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
 /** Describes the needed commands that no card shows. Client requests come last, since the cards show their outcome. */
-function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Quotes) {
+function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
   const tellCommand = (command: ScenarioCommand) => {
     const key = 'key' in command ? command.key : undefined;
-    const text = stepWords(
+    const text = commandLabel(
       key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
       commands,
     );
     // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
-    const told = isRequest(command) ? text : outsideQuotes(text, (own) => withZoneNames(named(own), cluster));
-    return words().commandAt(told, moment(command.at));
+    const told = isRequest(command)
+      ? text
+      : rewriteOutsideQuotes(text, (own) => withZoneNames(named(own), cluster));
+    return forkStrings().commandAt(told, formatSeconds(command.at));
   };
   return {
     named: first.map(tellCommand),
@@ -94,22 +105,29 @@ function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Qu
   };
 }
 
-function eventsOn({ at, events, healedAt }: Card, names: Names, { commands }: ScenarioDoc): string {
+function eventsOn(
+  { at, events, healedAt }: EventCard,
+  names: ForkFormatters,
+  { commands }: ScenarioDoc,
+): string {
   // The trace records a lost disk as a crash.
   const losesDisk = (process: string) =>
     commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
   const told = events
     .map((event) =>
       event.kind === 'process.crashed' && losesDisk(event.process)
-        ? words().losesDisk(event.process)
-        : (words().events[event.kind] as (event: CardEvent, names: Names) => string)(event, names),
+        ? forkStrings().losesDisk(event.process)
+        : (forkStrings().events[event.kind] as (event: CardEvent, names: ForkFormatters) => string)(
+            event,
+            names,
+          ),
     )
-    .join(words().and);
-  return healedAt === null ? told : words().until(told, moment(healedAt));
+    .join(forkStrings().and);
+  return healedAt === null ? told : forkStrings().until(told, formatSeconds(healedAt));
 }
 
-function notesOn(card: Card, { cards, arrows }: Fork): string[] {
-  const { applied, delayed, answered, sentBy } = words();
+function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
+  const { applied, delayed, answered, sentBy } = forkStrings();
   const { events, messages, appliedAt, isStep } = card;
   const index = cards.indexOf(card);
   const sender = messages.at(-1)?.from ?? '';
@@ -120,7 +138,7 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
   // A proposed write reads as if it were done, which misleads if the next card comes before the write is applied.
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
   return [
-    isOvertaken ? applied(moment(appliedAt)) : '',
+    isOvertaken ? applied(formatSeconds(appliedAt)) : '',
     ...late.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
     sender !== '' && events.some(isAnswer) ? answered(sender) : '',
     sender.startsWith('capture') && events.some(isCopy) ? sentBy(sender) : '',
@@ -132,28 +150,28 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
  * may be what made the loss permanent.
  */
 function laterIn(
-  { damage, receipt, receiptAt, crashes }: Both,
-  origin: Harm,
-  tellHarm: (harm: Harm) => string,
+  { damage, receipt, receiptAt, crashes }: BreakResult,
+  origin: TimedViolation,
+  tellHarm: (harm: TimedViolation) => string,
 ): string | null {
   const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage));
   if (total === null) return null;
   const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
-  const then = crash === undefined ? '' : `${sentence(words().thenCrash(crash.process, more.length))} `;
-  return `${then}${words().later(moment(receiptAt))} ${total}`;
+  const then = crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, more.length))} `;
+  return `${then}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
 }
 
 function totalOf(receipt: Receipt | null): string | null {
   if (receipt?.holds !== false) return null;
   if (receipt.form === 'value')
     return receipt.found.label === 'copiedSum'
-      ? words().sumsDiffer(String(receipt.told.value), String(receipt.found.value))
+      ? forkStrings().sumsDiffer(String(receipt.told.value), String(receipt.found.value))
       : null;
-  return words().keysDiffer(receipt.differing);
+  return forkStrings().keysDiffer(receipt.differing);
 }
 
-export function tellArrow({ messages }: Arrow): string {
-  const { via, slow, messages: kinds } = words();
+export function arrowLabel({ messages }: CardArrow): string {
+  const { via, slow, messages: kinds } = forkStrings();
   const { kind, to } = must(messages[0], 'message of an arrow');
   const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
   const name = kind === 'cdc.resolved' ? kinds.resolved : plain;
@@ -165,16 +183,18 @@ export function tellArrow({ messages }: Arrow): string {
 }
 
 const named = (text: string): string =>
-  outsideQuotes(text, (own) => withStageNames(own.replaceAll(/\br-store-/g, `${words().downstream} store-`)));
+  rewriteOutsideQuotes(text, (own) =>
+    withDisplayNames(own.replaceAll(/\br-store-/g, `${forkStrings().downstream} store-`)),
+  );
 
 /** Capitalizes a sentence's first word, unless that is a key or an id. */
 const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
 const sentence = (text: string): string =>
-  unmarked(words().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
+  stripQuoteMarks(forkStrings().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
 
-function namesIn({ cards, origin: { says } }: Fork, quotes: Quotes): Names {
+function namesIn({ cards, origin: { says } }: Fork, quotes: KeyValueFormatter): ForkFormatters {
   const harmed = new Set<unknown>(says);
   const transactions: Ts[] = [];
   return {
@@ -187,7 +207,7 @@ function namesIn({ cards, origin: { says } }: Fork, quotes: Quotes): Names {
     value: (value) => quotes.value(value),
     txn(startTs) {
       const index = transactions.indexOf(startTs);
-      return index < 0 ? words().transaction(transactions.push(startTs)) : `T${index + 1}`;
+      return index < 0 ? forkStrings().transaction(transactions.push(startTs)) : `T${index + 1}`;
     },
     rows(keys, values) {
       const rows = keys.map((key, i) => `${quotes.bareKey(key)} = ${quotes.value(values[i] ?? null)}`);

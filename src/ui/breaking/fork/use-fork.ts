@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import { usePage } from '../../state/context.ts';
-import type { Both } from '../run-both.ts';
+import type { BreakResult } from '../run-both.ts';
 
 const BUDGET_MS = 100;
 
 /** The finished searches, so that returning from a card repeats none. */
-const found = new WeakMap<Both, Fork>();
+const found = new WeakMap<BreakResult, Fork>();
 
 /**
  * Returns the explanation (fork) of a broken run, or the search's progress from 0 to 1 until it is found. Leaving the screen ends the
  * search.
  */
-export function useFork(both: Both | null): Fork | number {
+export function useFork(both: BreakResult | null): Fork | number {
   const page = usePage();
   const [state, setState] = useState<Fork | number>(0);
   useEffect(() => {

@@ -2,23 +2,23 @@ import { useState } from 'react';
 import type { ImportedCounts } from '../../../model/imported-counts.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { rehearsesRestart, weightOf } from '../../../scenario/document/imported.ts';
+import { rehearsesRestart, realRegionCountOf } from '../../../scenario/document/imported.ts';
 import { showTool } from '../../state/tools.ts';
 import { count } from '../../strings/format.ts';
 import { refTo } from '../../base/refs.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import { curvesAt } from './imported-curves.ts';
-import { countOf, plannedOf, realRegionName } from '../../subjects/imported.ts';
+import { realRegionCount, plannedStepCount, realRegionName } from '../../subjects/imported.ts';
 import { CountChart } from './count-chart.tsx';
-import { useImported } from './use-imported.ts';
+import { useImportedCluster } from './use-imported.ts';
 
 /** This many unavailable Regions are listed, until a click shows them all. */
 const LISTED = 24;
 
 /** Charts of the planned change's progress and of the number of unavailable Regions, over the same time range. */
 export function ImportedCharts() {
-  const shown = useImported();
+  const shown = useImportedCluster();
   const { points, at, newest } = useUi((state) => ({
     points: state.series?.census,
     at: state.shownAt,
@@ -29,10 +29,10 @@ export function ImportedCharts() {
   const words = say.board;
   const { stopped, done, end, leastAt } = curvesAt(scenario, counts, points ?? [], at, newest);
   const { rehearsal } = scenario;
-  const planned = plannedOf(scenario, counts);
+  const planned = plannedStepCount(scenario, counts);
   const state = frame.rehearsal?.state ?? progressOf(counts, planned);
   const peak = Math.max(...stopped.map(({ value }) => value));
-  const now = countOf(scenario, counts.stopped);
+  const now = realRegionCount(scenario, counts.stopped);
   return (
     <div className="imported-charts" data-both={planned > 0 || undefined}>
       {planned > 0 && (
@@ -106,7 +106,7 @@ function StoppedRegions({
   return (
     <fieldset className="imported-regions" aria-label={words.which}>
       {listed.map(({ id, hasMajority }) => {
-        const others = weightOf(scenario, id) - 1;
+        const others = realRegionCountOf(scenario, id) - 1;
         const label = words.region(realRegionName(scenario, id), others, hasMajority);
         return (
           <button
@@ -131,7 +131,7 @@ function StoppedRegions({
       })}
       {listed.length < sorted.length && (
         <button type="button" data-more="" onClick={() => setOpen(true)}>
-          {words.more(countOf(scenario, sorted.slice(LISTED)))}
+          {words.more(realRegionCount(scenario, sorted.slice(LISTED)))}
         </button>
       )}
     </fieldset>

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Sample } from '../../chart/chart.ts';
-import { countOf } from '../../subjects/imported.ts';
+import { realRegionCount } from '../../subjects/imported.ts';
 
 /** A step function of time: each value holds until the next sample. The last sample is the current value. */
 export type Curve = readonly Sample[];
@@ -28,7 +28,7 @@ export function curvesAt(
   return {
     stopped: [
       ...past.map(({ at, stopped }) => ({ at, value: stopped })),
-      { at: now, value: countOf(scenario, counts.stopped) },
+      { at: now, value: realRegionCount(scenario, counts.stopped) },
     ],
     done: [...past.map(({ at, done }) => ({ at, value: done })), { at: now, value: counts.done }],
     end: Math.min(end, untilUs),

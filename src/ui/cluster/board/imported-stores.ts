@@ -17,14 +17,14 @@ export interface StoreBar {
   readonly leaders: number;
 }
 
-export interface StoresPicture {
+export interface StoreBarsByZone {
   readonly zones: readonly { readonly zone: ZoneRow; readonly bars: readonly StoreBar[] }[];
   /** The number of replicas that a bar of full length represents. */
   readonly scale: number;
 }
 
 /** Returns a bar for each store of an imported cluster, grouped by zone. */
-export function storesAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): StoresPicture {
+export function storeBarsAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): StoreBarsByZone {
   const start = storesAtStart(scenario);
   const bars = upstreamStores(frame).map((row): StoreBar => {
     const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;

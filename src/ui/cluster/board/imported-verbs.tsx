@@ -1,14 +1,14 @@
 import type { Action } from '../../../model/command.ts';
-import { takesClicks } from '../../base/playable.ts';
+import { acceptsActions } from '../../base/playable.ts';
 import { refTo, storeOf } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
-import { actAlone } from '../../state/act-alone.ts';
+import { applyClick } from '../../state/act-alone.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
 import { MoreVerbs } from '../../actions/verbs.tsx';
-import { useImported } from './use-imported.ts';
+import { useImportedCluster } from './use-imported.ts';
 import { tryEveryFailure } from '../../state/navigate.ts';
 
 type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }, target: string];
@@ -16,11 +16,11 @@ type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
 /** The action buttons for an imported cluster, which replace the story view's four verbs. They act on the selected store and on its zone. */
-export function ImportedVerbs() {
+export function ImportedActionButtons() {
   const page = usePage();
   const { controller } = page;
   const selection = useUi((state) => state.selection);
-  const shown = useImported();
+  const shown = useImportedCluster();
   if (shown === null) return <div />;
   const { scenario, frame } = shown;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
@@ -39,7 +39,7 @@ export function ImportedVerbs() {
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
     [{ do: isDark ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
   ];
-  const hasEnded = !takesClicks(frame);
+  const hasEnded = !acceptsActions(frame);
   return (
     <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
       {verbs.map(([action, target], place) => (
@@ -50,7 +50,7 @@ export function ImportedVerbs() {
           data-action={JSON.stringify(action)}
           aria-disabled={hasEnded}
           title={hasEnded ? say.story.verbs.why.ended : undefined}
-          onClick={() => void (hasEnded || actAlone(controller, action))}
+          onClick={() => void (hasEnded || applyClick(controller, action))}
         >
           <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
         </button>

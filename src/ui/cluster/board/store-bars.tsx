@@ -4,16 +4,16 @@ import type { EntityRef } from '../../../model/inspection.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { count, sentenceCase } from '../../strings/format.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
-import { cutOf } from '../../base/cut-zones.ts';
+import { zoneCutFault } from '../../base/cut-zones.ts';
 import { zoneName } from '../../base/zone-name.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
-import { storesAt } from './imported-stores.ts';
+import { storeBarsAt } from './imported-stores.ts';
 import type { StoreBar } from './imported-stores.ts';
 import { realStoreName } from '../../subjects/imported.ts';
 import { moveFocus } from '../../stage/spot.tsx';
 import { useSize } from '../../widgets/layer.tsx';
-import { useImported } from './use-imported.ts';
+import { useImportedCluster } from './use-imported.ts';
 
 /**
  * Sizes in pixels: the lowest row that is easy to tap, a zone's height besides its rows, and the narrowest bar with its name beside it or
@@ -30,10 +30,10 @@ export function StoreBars() {
   const { w, h } = useSize(area);
   const { controller } = usePage();
   const selection = useUi((state) => state.selection);
-  const shown = useImported();
+  const shown = useImportedCluster();
   if (shown === null) return null;
   const { scenario, frame, counts } = shown;
-  const { zones, scale } = storesAt(scenario, frame, counts);
+  const { zones, scale } = storeBarsAt(scenario, frame, counts);
   const words = say.board;
   const rowsOf = (columns: number) => zones.map(({ bars }) => Math.ceil(bars.length / columns));
   const heightOf = (columns: number) =>
@@ -69,7 +69,7 @@ export function StoreBars() {
           <section
             key={zone.id}
             aria-label={zoneName(zone)}
-            data-cut={cutOf(frame.faults, zone.id) && ''}
+            data-cut={zoneCutFault(frame.faults, zone.id) && ''}
             style={{ flexGrow: rowsOf(columns)[index] }}
           >
             <button

@@ -1,7 +1,7 @@
 import { useUi } from '../../state/context.ts';
 
 /** Returns the scenario, the shown frame and that frame's counts of real Regions; null while no imported cluster is shown. */
-export function useImported() {
+export function useImportedCluster() {
   const { scenario, frame } = useUi((state) => ({ scenario: state.scenario, frame: state.shown }));
   return scenario === null || frame === null || frame.census === null
     ? null

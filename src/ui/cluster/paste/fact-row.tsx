@@ -6,7 +6,7 @@ import type { Region } from '../../../dump/read/reading.ts';
 import { num } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/index.ts';
 import { Sentences } from './sentences.tsx';
-import { RegionTable, Rows, StoreTable } from './tables.tsx';
+import { RegionTable, ExpandableTable, StoreTable } from './tables.tsx';
 
 const LOOKS = {
   broken: [OctagonX, 'text-bad'],
@@ -74,7 +74,7 @@ export function FactRow({ fact, imported, regionsById, run }: Props) {
       {open === 'regions' && <RegionTable regions={regions} imported={imported} />}
       {open === 'stores' && <StoreTable stores={stores} imported={imported} />}
       {open === 'pairs' && (
-        <Rows
+        <ExpandableTable
           rows={fact.pairs ?? []}
           columns={{
             pair: (pair) => pair.stores.join(' + '),

@@ -1,7 +1,7 @@
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { addExample, addFiles, pasted } from '../../state/pasted.ts';
+import { addExample, addFiles, pastedClusterStore } from '../../state/pasted.ts';
 import { say } from '../../strings/index.ts';
 
 let pastes = 0;
@@ -12,7 +12,7 @@ function addText(text: string): void {
 
 /** The box that accepts every kind of text from a real cluster, with a list of the texts added so far. */
 export function PasteBox() {
-  const { readings, waiting } = useStore(pasted);
+  const { readings, waiting } = useStore(pastedClusterStore);
   const [typed, setTyped] = useState('');
   const picker = useRef<HTMLInputElement>(null);
   const isEmpty = readings.length === 0;
@@ -87,7 +87,9 @@ export function PasteBox() {
               type="button"
               className="btn btn-ghost rounded-full px-2"
               aria-label={say.paste.remove(reading.name)}
-              onClick={() => pasted.setState({ readings: readings.filter((each) => each !== reading) })}
+              onClick={() =>
+                pastedClusterStore.setState({ readings: readings.filter((each) => each !== reading) })
+              }
             >
               <X size={12} />
             </button>

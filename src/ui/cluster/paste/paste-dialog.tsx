@@ -5,31 +5,31 @@ import { must } from '../../../base/assert.ts';
 import { simulationOf } from '../../../dump/document/index.ts';
 import { importCluster } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
-import { holding } from '../../../dump/questions/fact.ts';
+import { withoutFalse } from '../../../dump/questions/fact.ts';
 import type { Outage } from '../../../dump/questions/fact.ts';
 import { findingsOf } from '../../../dump/questions/index.ts';
-import { traffic, USD_PER_GB } from '../../../dump/questions/traffic.ts';
+import { trafficFacts, USD_PER_GB } from '../../../dump/questions/traffic.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { usePage } from '../../state/context.ts';
-import { pasted } from '../../state/pasted.ts';
+import { pastedClusterStore } from '../../state/pasted.ts';
 import { showTool } from '../../state/tools.ts';
 import { say } from '../../strings/index.ts';
-import { Sheet } from '../../widgets/dialog.tsx';
+import { ModalDialog } from '../../widgets/dialog.tsx';
 import { FactRow } from './fact-row.tsx';
 import { PasteBox } from './paste-box.tsx';
 import { PlanSection } from './plan-section.tsx';
-import { Sentences, useWords } from './sentences.tsx';
-import { StoryLinks, SymptomShelf } from './symptoms.tsx';
+import { Sentences, useImportStrings } from './sentences.tsx';
+import { StoryLinks, SymptomList } from './symptoms.tsx';
 
 /** The dialog that reads pasted output of a real cluster, lists findings about the cluster, and offers to simulate it. */
 export function PasteDialog() {
   const { store, controller } = usePage();
-  const { readings, zoneLabel } = useStore(pasted);
+  const { readings, zoneLabel } = useStore(pastedClusterStore);
   const imported = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
   // Pause the run: the dialog hides it, and parsing a large text needs the CPU.
   useEffect(() => controller.pause(), [controller]);
   return (
-    <Sheet
+    <ModalDialog
       title={say.header.inspect}
       intro={say.paste.intro}
       wide
@@ -37,23 +37,23 @@ export function PasteDialog() {
     >
       <PasteBox />
       {readings.length > 0 && <Facts imported={imported} />}
-      {imported.kinds.size === 0 && <SymptomShelf />}
-    </Sheet>
+      {imported.kinds.size === 0 && <SymptomList />}
+    </ModalDialog>
   );
 }
 
 function Facts({ imported }: { imported: ImportedCluster }) {
   const page = usePage();
-  const keepNames = useStore(pasted, (state) => state.keepNames);
+  const keepNames = useStore(pastedClusterStore, (state) => state.keepNames);
   const [price, setPrice] = useState(USD_PER_GB);
   const findings = useMemo(() => findingsOf(imported), [imported]);
   const { summary, problems, sections } = findings;
-  const priced = useMemo(() => holding(traffic(imported, price)), [imported, price]);
+  const priced = useMemo(() => withoutFalse(trafficFacts(imported, price)), [imported, price]);
   const regionsById = useMemo(
     () => new Map(imported.regions.map((region) => [region.id, region])),
     [imported],
   );
-  const words = useWords();
+  const words = useImportStrings();
   const simulation = useMemo(
     () => simulationOf(imported, { keepNames, words }),
     [imported, keepNames, words],
@@ -148,7 +148,7 @@ function ZoneLabelChoice({ imported }: { imported: ImportedCluster }) {
       <select
         className="field max-w-40"
         value={imported.zoneLabel ?? ''}
-        onChange={({ target }) => pasted.setState({ zoneLabel: target.value })}
+        onChange={({ target }) => pastedClusterStore.setState({ zoneLabel: target.value })}
       >
         {imported.zoneLabel === null && <option value="">—</option>}
         {imported.labels.map((label) => (
@@ -182,7 +182,7 @@ function SimulationNotes({
           <input
             type="checkbox"
             checked={keepNames}
-            onChange={({ target }) => pasted.setState({ keepNames: target.checked })}
+            onChange={({ target }) => pastedClusterStore.setState({ keepNames: target.checked })}
           />
           {say.paste.keepNames}
         </label>

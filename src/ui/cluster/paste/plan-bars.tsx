@@ -1,10 +1,10 @@
 import { groupBy } from '../../../dump/lists.ts';
-import type { Published } from '../../../dump/plan/published.ts';
-import { num, size } from '../../../dump/words/figures.ts';
+import type { PlanReport } from '../../../dump/plan/published.ts';
+import { num, formatMib } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/index.ts';
 
 /** A bar for each store, grouped by zone, with the data that a plan keeps, adds and removes there. All bars share one scale. */
-export function PlanBars({ stores }: Pick<Published, 'stores'>) {
+export function PlanBars({ stores }: Pick<PlanReport, 'stores'>) {
   const words = say.paste.plan;
   const most = stores.reduce((mib, { before, after }) => Math.max(mib, before.mib, after.mib ?? 0), 1);
   const width = (mib: number) => ({ width: `${(100 * Math.max(0, mib)) / most}%` });
@@ -23,7 +23,7 @@ export function PlanBars({ stores }: Pick<Published, 'stores'>) {
                 <div
                   key={id}
                   className="contents"
-                  title={`${size(before.mib)} → ${after.mib === null ? '?' : size(mib)}`}
+                  title={`${formatMib(before.mib)} → ${after.mib === null ? '?' : formatMib(mib)}`}
                 >
                   <span className={is === 'staying' ? 'text-ink-2' : 'font-semibold text-accent'}>
                     {is === 'new' ? words.newStore(id) : say.map.storeName(id)}

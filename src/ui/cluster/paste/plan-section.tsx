@@ -5,16 +5,16 @@ import { simulationOf } from '../../../dump/document/index.ts';
 import { type ImportedCluster, zoneOf } from '../../../dump/cluster.ts';
 import { planFacts } from '../../../dump/plan/facts.ts';
 import { type Plan, planOf } from '../../../dump/plan/index.ts';
-import { published } from '../../../dump/plan/published.ts';
+import { planReportOf } from '../../../dump/plan/published.ts';
 import type { Findings } from '../../../dump/questions/index.ts';
 import { LABEL_TEXT } from '../../../model/placement/labels.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { pasted } from '../../state/pasted.ts';
+import { pastedClusterStore } from '../../state/pasted.ts';
 import { say } from '../../strings/index.ts';
 import { FactRow } from './fact-row.tsx';
 import { PlanBars } from './plan-bars.tsx';
-import { Sentences, useWords } from './sentences.tsx';
+import { Sentences, useImportStrings } from './sentences.tsx';
 
 interface Props {
   readonly imported: ImportedCluster;
@@ -31,13 +31,13 @@ interface Props {
  */
 export function PlanSection(props: Props) {
   const { imported } = props;
-  const asked = useStore(pasted, (state) => state.plan);
+  const asked = useStore(pastedClusterStore, (state) => state.plan);
   const [text, setText] = useState(asked);
   const plan = useMemo(() => (asked === '' ? null : planOf(imported, asked)), [imported, asked]);
   const words = say.paste.plan;
   const ask = (next: string) => {
     setText(next);
-    pasted.setState({ plan: next.trim() });
+    pastedClusterStore.setState({ plan: next.trim() });
   };
   // A new step replaces the plan's text if that is a restart, which cannot be combined with other steps, or could not be parsed.
   const append = (step: string) =>
@@ -118,8 +118,8 @@ export function PlanSection(props: Props) {
 }
 
 function Answer({ plan, imported, findings, regionsById, price, watch }: Props & { plan: Plan }) {
-  const keepNames = useStore(pasted, (state) => state.keepNames);
-  const words = useWords();
+  const keepNames = useStore(pastedClusterStore, (state) => state.keepNames);
+  const words = useImportStrings();
   const simulation = useMemo(
     () => simulationOf(imported, { keepNames, words, plan }),
     [imported, keepNames, words, plan],
@@ -127,7 +127,7 @@ function Answer({ plan, imported, findings, regionsById, price, watch }: Props &
   const { scenario } = simulation;
   return (
     <>
-      {plan.restart === null && <PlanBars stores={published(plan, price).stores} />}
+      {plan.restart === null && <PlanBars stores={planReportOf(plan, price).stores} />}
       <ul className="mt-3">
         {planFacts(plan, price, findings).map((fact, i) => (
           <FactRow

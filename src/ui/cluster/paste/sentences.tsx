@@ -1,14 +1,15 @@
 import { english } from '../../../dump/words/index.ts';
-import type { Sentence, Words } from '../../../dump/words/index.ts';
+import type { Sentence, SentenceCatalogue } from '../../../dump/words/index.ts';
 import { useUi } from '../../state/context.ts';
 import { importedZh } from '../../strings/zh/dump/index.ts';
 import { splitAtCode } from './split-at-code.ts';
 
-export const useWords = (): Words => (useUi((state) => state.language) === 'zh' ? importedZh : english);
+export const useImportStrings = (): SentenceCatalogue =>
+  useUi((state) => state.language) === 'zh' ? importedZh : english;
 
 /** Renders sentences about an imported cluster in the page's language, with text in backquotes set as code. */
 export function Sentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
-  const words = useWords();
+  const words = useImportStrings();
   return splitAtCode(of, words, between ?? (words === importedZh ? '' : ' ')).map((piece, i) =>
     i % 2 === 0 ? (
       piece

@@ -1,20 +1,24 @@
-import type { Sentence, Words } from '../../../dump/words/index.ts';
-import { put, type AnyStatement } from '../../../model/words/statement.ts';
-import { BOUNDARY } from '../../strings/marked.ts';
+import type { Sentence, SentenceCatalogue } from '../../../dump/words/index.ts';
+import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
+import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
 
 /**
  * Formats sentences and splits them into alternating prose and code. Only a template's own backquotes split; those in a pasted key or name
  * stay text.
  */
-export function splitAtCode(sentences: readonly Sentence[], words: Words, between: string): string[] {
+export function splitAtCode(
+  sentences: readonly Sentence[],
+  words: SentenceCatalogue,
+  between: string,
+): string[] {
   return sentences
-    .map((sentence) => put(withoutBackquotes(sentence) as AnyStatement, words))
+    .map((sentence) => formatStatement(withoutBackquotes(sentence) as AnyStatement, words))
     .join(between)
     .split('`')
-    .map((piece) => piece.replaceAll(BOUNDARY, '`'));
+    .map((piece) => piece.replaceAll(MARKUP_BOUNDARY, '`'));
 }
 
 function withoutBackquotes(value: unknown): unknown {
-  if (typeof value === 'string') return value.replaceAll('`', BOUNDARY);
+  if (typeof value === 'string') return value.replaceAll('`', MARKUP_BOUNDARY);
   return Array.isArray(value) ? value.map(withoutBackquotes) : value;
 }

@@ -3,7 +3,7 @@ import type { Symptom } from '../../../dump/questions/fact.ts';
 import { unique } from '../../../dump/lists.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import { usePage } from '../../state/context.ts';
-import { say, tellStory } from '../../strings/index.ts';
+import { say, translateStory } from '../../strings/index.ts';
 
 /** For each symptom, the commands to run or the log lines to look for. These are not translated. */
 const EVIDENCE: Readonly<Record<Symptom, string>> = {
@@ -23,7 +23,7 @@ const EVIDENCE: Readonly<Record<Symptom, string>> = {
 };
 
 /** A list of symptoms, shown before anything is pasted. Each symptom says what to paste, and links to stories that show it. */
-export function SymptomShelf() {
+export function SymptomList() {
   return (
     <section aria-label={say.paste.shelf} className="mt-6">
       <h3 className="chart-voice mb-2 text-[19px]">{say.paste.shelf}</h3>
@@ -61,7 +61,7 @@ export function StoryLinks({ symptoms }: { symptoms: readonly Symptom[] }) {
             page.openStory(id);
           }}
         >
-          {tellStory(id, title)}
+          {translateStory(id, title)}
         </button>
       ))}
     </p>

@@ -4,21 +4,21 @@ import { zoneOf } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
-import { bytes, num, size } from '../../../dump/words/figures.ts';
+import { formatBytes, num, formatMib } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
-import { Sideways } from '../../widgets/sideways.tsx';
+import { HorizontalScroll } from '../../widgets/sideways.tsx';
 
 const ROWS_STEP = 50;
 
 type Columns<T> = Partial<Record<keyof Strings['paste']['columns'], (row: T) => ReactNode>>;
 
 /** A table that shows its first rows, and more on request, since a finding may concern a hundred thousand rows. */
-export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Columns<T> }) {
+export function ExpandableTable<T>({ rows, columns }: { rows: readonly T[]; columns: Columns<T> }) {
   const [shown, setShown] = useState(ROWS_STEP);
   const names = Object.keys(columns) as (keyof Columns<T>)[];
   return (
-    <Sideways className="mt-2 rounded-lg border border-hairline">
+    <HorizontalScroll className="mt-2 rounded-lg border border-hairline">
       <table className="w-full text-left text-xs whitespace-nowrap">
         <thead>
           <tr>
@@ -46,7 +46,7 @@ export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Column
           {say.paste.showMore(num(rows.length - shown))}
         </button>
       )}
-    </Sideways>
+    </HorizontalScroll>
   );
 }
 
@@ -61,7 +61,7 @@ export function RegionTable({
     stores.map((id) => (zoneOf(id, imported) === '' ? id : `${id} (${zoneOf(id, imported)})`)).join(', ') ||
     '—';
   return (
-    <Rows
+    <ExpandableTable
       rows={regions}
       columns={{
         region: ({ id }) => id,
@@ -69,8 +69,8 @@ export function RegionTable({
         voters: ({ voters }) => placed(voters),
         learners: ({ learners }) => placed(learners),
         leader: ({ leader, lacks }) => (lacks?.leader ? '?' : leader || '—'),
-        size: ({ mib }) => (mib === 0 ? '?' : size(mib)),
-        written: ({ written }) => bytes(written),
+        size: ({ mib }) => (mib === 0 ? '?' : formatMib(mib)),
+        written: ({ written }) => formatBytes(written),
       }}
     />
   );
@@ -78,7 +78,7 @@ export function RegionTable({
 
 export function StoreTable({ stores, imported }: { stores: readonly Store[]; imported: ImportedCluster }) {
   return (
-    <Rows
+    <ExpandableTable
       rows={stores}
       columns={{
         store: ({ id }) => id,
@@ -87,7 +87,7 @@ export function StoreTable({ stores, imported }: { stores: readonly Store[]; imp
         state: ({ state, lacks }) => (lacks?.state ? '?' : state),
         leaders: ({ leaders }) => (leaders === null ? '?' : num(leaders)),
         replicas: ({ replicas }) => (replicas === null ? '?' : num(replicas)),
-        size: ({ replicaMib }) => (replicaMib === null ? '?' : size(replicaMib)),
+        size: ({ replicaMib }) => (replicaMib === null ? '?' : formatMib(replicaMib)),
       }}
     />
   );

@@ -10,8 +10,8 @@ import { DesignSource } from '../../widgets/design-source.tsx';
 import { PathLink } from '../../widgets/path-link.tsx';
 
 import { Thumbnail } from './thumbnail.tsx';
-import { figureWords } from '../../narration/figure-words.ts';
-import { HEADLINES } from '../../../scenario/library/design-of.ts';
+import { formatFigure } from '../../narration/figure-words.ts';
+import { HEADLINE_FIGURES } from '../../../scenario/library/design-of.ts';
 
 const SIDES = ['own', 'baseline'] as const;
 
@@ -77,7 +77,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
               <span key={side} data-side={side}>
                 <span>{words[side]}</span>
                 <i style={{ width: `${(100 * figures[side]) / largest}%` }} />
-                <b>{figureWords(HEADLINES[design], figures[side])}</b>
+                <b>{formatFigure(HEADLINE_FIGURES[design], figures[side])}</b>
               </span>
             ))}
           </span>

@@ -1,7 +1,7 @@
 import { GROUPS } from '../../../scenario/library/catalogue.ts';
 import { DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import type { Found } from '../../../scenario/library/search.ts';
+import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { REAL_BUGS } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 
@@ -9,7 +9,7 @@ import { say } from '../../strings/index.ts';
 export interface Filter {
   readonly name: string;
   readonly about: string;
-  readonly stories: readonly Found[];
+  readonly stories: readonly StoryMatch[];
   /** Set if the filter is a topic. Only a topic's list nests variations under their main story. */
   readonly isTopic?: true;
   /** Set for the Real bugs filter, whose stories open with their bug reproduced. */
@@ -17,7 +17,7 @@ export interface Filter {
 }
 
 /** Returns a filter for each topic of the library, with the Real bugs filter in second place. */
-export function topicFilters(all: readonly Found[]): readonly Filter[] {
+export function topicFilters(all: readonly StoryMatch[]): readonly Filter[] {
   const topics = GROUPS.map((id): Filter => ({
     name: say.stories.groups[id],
     about: say.stories.about[id],
@@ -33,7 +33,7 @@ export function topicFilters(all: readonly Found[]): readonly Filter[] {
   });
 }
 
-export function designFilter(all: readonly Found[], design: DesignId): Filter {
+export function designFilter(all: readonly StoryMatch[], design: DesignId): Filter {
   return {
     name: say.stories.designs[design].name,
     about: say.stories.inOrder,

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import type { Found } from '../../../scenario/library/search.ts';
+import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { say } from '../../strings/index.ts';
 import { DesignCards } from './design-cards.tsx';
 import { designFilter, topicFilters } from './filters.ts';
@@ -9,7 +9,7 @@ import { StoryList } from './story-list.tsx';
 import { foldVariations } from './variations.ts';
 
 interface OverviewProps {
-  readonly all: readonly Found[];
+  readonly all: readonly StoryMatch[];
   readonly onOpen: (story: string) => void;
   readonly onOpenBug: (story: string) => void;
 }

@@ -3,13 +3,13 @@ import { useMemo, useRef, useState } from 'react';
 import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
-import type { Found } from '../../../scenario/library/search.ts';
-import { searchInPage } from '../../base/story-search.ts';
+import type { StoryMatch } from '../../../scenario/library/search.ts';
+import { localizedStorySearch } from '../../base/story-search.ts';
 import { usePage } from '../../state/context.ts';
 import { openBuilder, openLayouts } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
-import { Sheet } from '../../widgets/dialog.tsx';
+import { ModalDialog } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/layer.tsx';
 import { Overview } from './overview.tsx';
 import { StoryList } from './story-list.tsx';
@@ -24,7 +24,7 @@ export function StoriesDialog() {
   const field = useRef<HTMLInputElement>(null);
   const hasExamples = useSize(field).w >= EXAMPLES_PX;
   const body = useRef<HTMLDivElement>(null);
-  const [search] = useState(searchInPage);
+  const [search] = useState(localizedStorySearch);
   const [query, setQuery] = useState('');
   const found = useMemo(() => search(query), [search, query]);
   const action = actionNamedBy(query);
@@ -77,7 +77,7 @@ export function StoriesDialog() {
     </>
   );
   return (
-    <Sheet title={say.stories.title} width="gallery" tools={tools} focus={field} onClose={close}>
+    <ModalDialog title={say.stories.title} width="gallery" tools={tools} focus={field} onClose={close}>
       <div ref={body} className="gallery">
         {/* This live region is always rendered, since a screen reader announces changes only in a region that already exists. */}
         <output className="sr-only">{isSearching && say.stories.found(found.length)}</output>
@@ -94,11 +94,11 @@ export function StoriesDialog() {
           <Overview all={found} onOpen={open} onOpenBug={openBug} />
         )}
       </div>
-    </Sheet>
+    </ModalDialog>
   );
 }
 
-function noteOn([best, second]: readonly Found[]): string {
+function noteOn([best, second]: readonly StoryMatch[]): string {
   if (best === undefined) return say.stories.none;
   if (best.isPartial) return say.stories.some;
   return second === undefined ? '' : say.stories.bestFirst;

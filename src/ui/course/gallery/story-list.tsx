@@ -1,7 +1,7 @@
 import { bugsOf } from '../../../scenario/library/known-bugs.ts';
-import type { Found } from '../../../scenario/library/search.ts';
+import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { useUi } from '../../state/context.ts';
-import { say, tellStory } from '../../strings/index.ts';
+import { say, translateStory } from '../../strings/index.ts';
 import { RECORDINGS, Thumbnail } from './thumbnail.tsx';
 
 /** A vertical list of stories with their descriptions. */
@@ -9,7 +9,7 @@ export function StoryList({
   stories,
   onOpen,
 }: {
-  stories: readonly (Found & { readonly variations?: readonly Found[] })[];
+  stories: readonly (StoryMatch & { readonly variations?: readonly StoryMatch[] })[];
   onOpen: (story: string) => void;
 }) {
   const open = useUi((state) => state.scenario?.id);
@@ -29,13 +29,13 @@ export function StoryList({
             >
               <Thumbnail id={id} />
               <span className="story-list-title">
-                <b>{tellStory(id, story.title)}</b>
+                <b>{translateStory(id, story.title)}</b>
                 {by !== null && !isByReport && <mark>{by}</mark>}
                 {reports.map((report) => (
                   <small key={report}>{report}</small>
                 ))}
               </span>
-              <span className="story-list-shows">{tellStory(id, story.shows)}</span>
+              <span className="story-list-shows">{translateStory(id, story.shows)}</span>
               <span className="story-list-facts">
                 {factsOf(id, level)}
                 {id === open && <b>{say.stories.current}</b>}
@@ -49,10 +49,11 @@ export function StoryList({
                       type="button"
                       data-story={each.id}
                       aria-current={each.id === open}
-                      title={tellStory(each.id, each.story.shows)}
+                      title={translateStory(each.id, each.story.shows)}
                       onClick={() => onOpen(each.id)}
                     >
-                      {tellStory(each.id, each.story.title)} <small>{factsOf(each.id, each.level)}</small>
+                      {translateStory(each.id, each.story.title)}{' '}
+                      <small>{factsOf(each.id, each.level)}</small>
                     </button>
                   </li>
                 ))}
@@ -65,6 +66,6 @@ export function StoryList({
   );
 }
 
-function factsOf(id: string, level: Found['level']): string {
+function factsOf(id: string, level: StoryMatch['level']): string {
   return `${say.stories.levels[level]} · ${say.stories.duration(RECORDINGS[id]?.seconds ?? 0)}`;
 }

@@ -1,7 +1,7 @@
 import type { Picture } from '../../subjects/picture.ts';
 
 /** Recorded facts of a story's run, which the gallery shows without computing the run. `tests/stories/thumbnails.test.ts` records them. */
-export interface Recorded {
+export interface StoryRecording {
   /** How long the story takes to watch. */
   readonly seconds: number;
   /** `at` is the story's key moment, and `picture` shows the story's subject at that moment. */
@@ -9,7 +9,7 @@ export interface Recorded {
   readonly picture: Picture;
 }
 
-export type Recordings = Readonly<Record<string, Recorded>>;
+export type Recordings = Readonly<Record<string, StoryRecording>>;
 
 /** Serializes the recordings as JSON, with one story on each line. */
 export function writeRecordings(all: Recordings): string {

@@ -1,18 +1,18 @@
 import { X } from 'lucide-react';
 import type { StoreId } from '../../../model/ids.ts';
-import type { Refusal } from '../../../model/waits.ts';
-import { writeWords } from '../../causes/log-entries.tsx';
-import { timeLeft } from '../../causes/timer.ts';
+import type { VoterRefusalReason } from '../../../model/waits.ts';
+import { formatWrite } from '../../causes/log-entries.tsx';
+import { formatTimeLeft } from '../../causes/timer.ts';
 import { say } from '../../strings/index.ts';
-import { placed } from './placed.ts';
+import { positionStyle } from './placed.ts';
 import type { ElectionTimer } from './scene.ts';
-import type { Talk } from './talk.ts';
+import type { MessageExchange } from './talk.ts';
 import './election.css';
 
 /** A store's election timer, drawn as a dial that empties. */
-export function Timer({ share, overdue }: ElectionTimer) {
+export function ElectionTimerDial({ share, overdue }: ElectionTimer) {
   const words = say.course.scene;
-  const left = overdue === undefined ? words.timer : timeLeft(overdue);
+  const left = overdue === undefined ? words.timer : formatTimeLeft(overdue);
   return (
     <p className="write-timer" data-parts="write:timer" data-overdue={overdue !== undefined || undefined}>
       <svg viewBox="0 0 36 40" aria-hidden="true">
@@ -26,17 +26,23 @@ export function Timer({ share, overdue }: ElectionTimer) {
 }
 
 /** The speech bubble in a store's row: the message that the store sends, or its answer to a vote request. */
-export function Speech({ talk: { speaker, says, answers }, store }: { talk: Talk; store: StoreId }) {
+export function SpeechBubble({
+  talk: { speaker, says, answers },
+  store,
+}: {
+  talk: MessageExchange;
+  store: StoreId;
+}) {
   const words = say.course.scene;
   if (store === speaker)
     return (
       <q className="write-speech" data-parts="write:speech" data-speaker="">
-        {typeof says === 'string' ? words.says[says] : words.sends(writeWords(says))}
+        {typeof says === 'string' ? words.says[says] : words.sends(formatWrite(says))}
       </q>
     );
   const refusal = answers.find((answer) => answer.store === store)?.refusal;
   if (refusal === undefined) return null;
-  const reasons: Partial<Record<Refusal, string>> = words.refusals;
+  const reasons: Partial<Record<VoterRefusalReason, string>> = words.refusals;
   return refusal === null ? (
     <q className="write-speech">{words.yes}</q>
   ) : (
@@ -47,14 +53,20 @@ export function Speech({ talk: { speaker, says, answers }, store }: { talk: Talk
 }
 
 /** Arrows for the messages between stores. Requests are drawn left of the speech bubbles, and replies right of them. */
-export function Messages({ talk: { speaker, messages }, rows }: { talk: Talk; rows: readonly StoreId[] }) {
+export function MessageArrows({
+  talk: { speaker, messages },
+  rows,
+}: {
+  talk: MessageExchange;
+  rows: readonly StoreId[];
+}) {
   return messages.map(({ from, to, share, isLost }) => {
     const [start, end] = [rows.indexOf(from), rows.indexOf(to)];
     return (
       <i
         key={`${from}>${to}`}
         className="write-message"
-        style={placed({ row: Math.min(start, end), rows: Math.abs(end - start), share })}
+        style={positionStyle({ row: Math.min(start, end), rows: Math.abs(end - start), share })}
         data-reply={from !== speaker || undefined}
         data-up={end < start || undefined}
         data-flying={share < 1 || undefined}

@@ -4,10 +4,10 @@ import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import type { TimerRow } from '../../../model/waits.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import type { Dot } from '../../causes/dots.tsx';
+import type { VoteDot } from '../../causes/dots.tsx';
 import type { Write } from '../../subjects/replicas.ts';
-import { talkAt, type Talk } from './talk.ts';
-import { writesAt, type FollowedPut } from './writes.ts';
+import { exchangeAt, type MessageExchange } from './talk.ts';
+import { writesAt, type WriteProgress } from './writes.ts';
 
 export interface ElectionTimer {
   /** The fraction of the election timeout that is left, from 0 to 1. */
@@ -27,9 +27,9 @@ export interface SceneStore {
 }
 
 /** A tally towards a majority of disks, votes or running stores, with a dot for each store. */
-export interface Count {
+export interface MajorityTally {
   readonly of: 'disks' | 'votes' | 'running';
-  readonly dots: readonly Dot[];
+  readonly dots: readonly VoteDot[];
 }
 
 /** The picture that the first steps of the Basics course draw, as plain data. */
@@ -37,15 +37,15 @@ export interface Scene {
   readonly now: SimTime;
   readonly stores: readonly SceneStore[];
   /** The newest writes, as many as the scene has room for. */
-  readonly puts: readonly FollowedPut[];
-  readonly talk: Talk | null;
-  readonly count: Count;
+  readonly puts: readonly WriteProgress[];
+  readonly talk: MessageExchange | null;
+  readonly count: MajorityTally;
   /** The value that a read returned instead of the newest acknowledged write; null if no read was stale. */
   readonly staleRead: Write | null;
 }
 
 /** The state of a run with one Region at one time. `records` are the trace records of the Region's Raft log. */
-export interface Moment {
+export interface SceneInput {
   readonly frame: Frame;
   readonly records: readonly TraceRecord[];
   readonly commands: readonly ScenarioCommand[];
@@ -53,11 +53,11 @@ export interface Moment {
 }
 
 /** Builds the scene for a moment of the run. It shows three writes, or two if an election's timers and messages need room. */
-export function sceneOf({ frame, records, commands, now }: Moment, showsElection: boolean): Scene {
+export function sceneOf({ frame, records, commands, now }: SceneInput, showsElection: boolean): Scene {
   const ids = frame.stores.map(({ id }) => id);
   const puts = writesAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
   const stores = frame.stores.map((store) => storeIn(frame, store));
-  const talk = showsElection ? talkAt(frame, puts, now) : null;
+  const talk = showsElection ? exchangeAt(frame, puts, now) : null;
   const newest = puts.at(-1);
   const disks = ids.map((_, row) => (typeof newest?.copies[row]?.savedUs === 'number' ? 'yes' : 'none'));
   const isSettled = showsElection && !disks.includes('none') && typeof talk?.says !== 'object';
@@ -88,9 +88,9 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
 }
 
 /** Returns the tally of an election, or null without one. A vote counts once it reaches the candidate; a refusal counts at once. */
-function votesIn(talk: Talk | null, stores: readonly StoreId[]): Count | null {
+function votesIn(talk: MessageExchange | null, stores: readonly StoreId[]): MajorityTally | null {
   if (talk?.says !== 'vote') return null;
-  const dots = stores.map((store): Dot => {
+  const dots = stores.map((store): VoteDot => {
     const answer = talk.answers.find((each) => each.store === store);
     if (answer === undefined) return 'none';
     if (answer.refusal !== null) return 'no';
@@ -100,7 +100,7 @@ function votesIn(talk: Talk | null, stores: readonly StoreId[]): Count | null {
   return { of: 'votes', dots };
 }
 
-function staleReadOf(put: FollowedPut | undefined, records: readonly TraceRecord[]): Write | null {
+function staleReadOf(put: WriteProgress | undefined, records: readonly TraceRecord[]): Write | null {
   if (put === undefined || put.answeredUs === null) return null;
   const toldAt = put.at + put.answeredUs;
   for (const { at, event } of records)

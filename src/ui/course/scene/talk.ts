@@ -1,11 +1,11 @@
 import type { Frame, PeerRow } from '../../../model/frame.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
-import type { Answer, RoundRow } from '../../../model/waits.ts';
+import type { VoterAnswer, QuorumRoundRow } from '../../../model/waits.ts';
 import { clamp } from '../../base/geometry.ts';
 import { storeIdOf } from '../../base/server-name.ts';
 import type { Write } from '../../subjects/replicas.ts';
-import type { FollowedPut } from './writes.ts';
+import type { WriteProgress } from './writes.ts';
 
 export interface Message {
   readonly from: StoreId;
@@ -17,16 +17,20 @@ export interface Message {
 }
 
 /** An exchange of messages: what one store sends to the other stores, and their answers. */
-export interface Talk {
+export interface MessageExchange {
   readonly speaker: StoreId;
   readonly says: 'heartbeat' | 'vote' | Write;
   readonly messages: readonly Message[];
   /** The answers to a vote request, including the candidate's own vote. Empty outside an election. */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly VoterAnswer[];
 }
 
 /** Returns the most important exchange of messages at `now`: an election, else a write that a store has missed, else heartbeats. */
-export function talkAt(frame: Frame, puts: readonly FollowedPut[], now: SimTime): Talk | null {
+export function exchangeAt(
+  frame: Frame,
+  puts: readonly WriteProgress[],
+  now: SimTime,
+): MessageExchange | null {
   const [leader] = frame.peers
     .filter(({ role, store }) => role === 'leader' && isUp(frame, store))
     .sort((a, b) => b.term - a.term);
@@ -37,7 +41,7 @@ export function talkAt(frame: Frame, puts: readonly FollowedPut[], now: SimTime)
 }
 
 /** Returns the newest election round, unless its candidate has died or another store leads by now. */
-function electionIn(frame: Frame, leader: PeerRow | undefined): RoundRow | undefined {
+function electionIn(frame: Frame, leader: PeerRow | undefined): QuorumRoundRow | undefined {
   const [round] = frame.rounds
     .filter(({ what, asker }) => (what === 'vote' || what === 'pre-vote') && isUp(frame, asker))
     .sort((a, b) => b.since - a.since);
@@ -46,7 +50,7 @@ function electionIn(frame: Frame, leader: PeerRow | undefined): RoundRow | undef
   return winner === leader?.store ? round : undefined;
 }
 
-function votes(frame: Frame, { what, asker, answers, ended }: RoundRow, now: SimTime): Talk {
+function votes(frame: Frame, { what, asker, answers, ended }: QuorumRoundRow, now: SimTime): MessageExchange {
   const messages = frame.stores.flatMap(({ id }) => {
     if (id === asker) return [];
     const answer = answers.find(({ store }) => store === id);
@@ -60,7 +64,12 @@ function votes(frame: Frame, { what, asker, answers, ended }: RoundRow, now: Sim
   return { speaker: asker, says: 'vote', messages, answers };
 }
 
-function catchingUp(frame: Frame, leader: StoreId, puts: readonly FollowedPut[], now: SimTime): Talk | null {
+function catchingUp(
+  frame: Frame,
+  leader: StoreId,
+  puts: readonly WriteProgress[],
+  now: SimTime,
+): MessageExchange | null {
   for (const { key, value, copies } of puts) {
     const messages = frame.stores.flatMap(({ id }, row) => {
       if (id === leader || !isUp(frame, id)) return [];
@@ -73,7 +82,7 @@ function catchingUp(frame: Frame, leader: StoreId, puts: readonly FollowedPut[],
 }
 
 /** Returns the leader's heartbeats. The arrow to a follower stays drawn as long as no heartbeat is overdue at that follower. */
-function heartbeats(frame: Frame, leader: PeerRow, now: SimTime): Talk {
+function heartbeats(frame: Frame, leader: PeerRow, now: SimTime): MessageExchange {
   const isOverdue = (store: StoreId) =>
     frame.timers.some(({ what, owner }) => what === 'election' && storeIdOf(owner) === store);
   const messages = frame.peers.flatMap(({ store, lead }) => {

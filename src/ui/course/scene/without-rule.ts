@@ -3,9 +3,9 @@ import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withRule } from '../../../scenario/rules/index.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
-import { kindsFor } from '../../subjects/kinds.ts';
-import { recordsFor, type Subject } from '../../subjects/subject.ts';
-import type { Moment } from './scene.ts';
+import { traceKindsFor } from '../../subjects/kinds.ts';
+import { fetchSubjectRecords, type Subject } from '../../subjects/subject.ts';
+import type { SceneInput } from './scene.ts';
 
 const LOG: Subject = { is: 'log', region: 1, line: null };
 const BUDGET_MS = 200;
@@ -14,14 +14,14 @@ const BUDGET_MS = 200;
  * Runs the scenario to its end with `rule` off. A frame keeps election rounds only briefly, so the rounds are taken from the frame at
  * `stopAt`.
  */
-export async function endWithout(
+export async function runToEndWithoutRule(
   engine: Pick<EngineCalls, 'load' | 'advance' | 'trace'>,
   run: ScenarioDoc,
   rule: string,
   stopAt: SimTime,
-): Promise<Moment> {
+): Promise<SceneInput> {
   const broken = { ...run, rules: withRule(run.rules, rule, false), stopOnViolation: false };
-  const loaded = await engine.load(broken, null, kindsFor(LOG));
+  const loaded = await engine.load(broken, null, traceKindsFor(LOG));
   if (!loaded.ok) throw new Error(loaded.error);
   const frameAt = async (at: SimTime): Promise<Frame> => {
     const { frame } = await engine.advance(at, BUDGET_MS);
@@ -29,6 +29,6 @@ export async function endWithout(
   };
   const { rounds } = await frameAt(stopAt);
   const frame = await frameAt(run.untilUs);
-  const records = await recordsFor(LOG, frame.at, (filter) => engine.trace(filter));
+  const records = await fetchSubjectRecords(LOG, frame.at, (filter) => engine.trace(filter));
   return { frame: { ...frame, rounds }, records, commands: run.commands, now: frame.at };
 }

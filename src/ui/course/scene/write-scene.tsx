@@ -1,25 +1,25 @@
 import { CircleCheck, Hourglass } from 'lucide-react';
-import type { Panes } from '../../../scenario/library/staging.ts';
-import { Dots } from '../../causes/dots.tsx';
-import { writeWords } from '../../causes/log-entries.tsx';
-import { useConcealed } from '../../pictures/use-concealed.ts';
+import type { PaneOptions } from '../../../scenario/library/staging.ts';
+import { VoteDots } from '../../causes/dots.tsx';
+import { formatWrite } from '../../causes/log-entries.tsx';
+import { useIsSpoilerHidden } from '../../pictures/use-concealed.ts';
 import type { Lesson } from '../../state/lesson.ts';
-import { brief } from '../../strings/format.ts';
+import { briefDuration } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Write } from '../../subjects/replicas.ts';
-import { Messages, Speech, Timer } from './election.tsx';
-import { placed } from './placed.ts';
+import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
+import { positionStyle } from './placed.ts';
 import { sceneOf, type Scene, type SceneStore } from './scene.ts';
-import { useMoment } from './use-moment.ts';
-import type { FollowedPut } from './writes.ts';
+import { useSceneInput } from './use-moment.ts';
+import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
 
 /** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
-const timeOf = (us: number) => brief(us).replace(' ', '\u00a0');
+const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
 /** The picture that replaces the stage in Basics: the client's writes, each store's role, disk and log, and the tally towards a majority. */
 export function WriteScene({ lesson }: { lesson: Lesson }) {
-  const moment = useMoment(lesson);
+  const moment = useSceneInput(lesson);
   if (moment === null) return null;
   const words = say.course.scene;
   const { showsElection = false, showsTimers = false } = lesson.panes;
@@ -43,9 +43,9 @@ export function WriteScene({ lesson }: { lesson: Lesson }) {
       {stores.map((store, row) => (
         <Store key={store.id} {...{ scene, store, row }} panes={lesson.panes} />
       ))}
-      {talk !== null && <Messages talk={talk} rows={stores.map(({ id }) => id)} />}
+      {talk !== null && <MessageArrows talk={talk} rows={stores.map(({ id }) => id)} />}
       {committed >= 0 && (
-        <p className="write-commit" style={placed({ slot: committed })}>
+        <p className="write-commit" style={positionStyle({ slot: committed })}>
           <span>{say.causes.log.committed}</span>
         </p>
       )}
@@ -56,7 +56,7 @@ export function WriteScene({ lesson }: { lesson: Lesson }) {
 }
 
 interface RequestProps {
-  readonly put: FollowedPut;
+  readonly put: WriteProgress;
   readonly slot: number;
   readonly now: number;
   readonly isNewest: boolean;
@@ -69,10 +69,10 @@ function Request({ put, slot, now, isNewest }: RequestProps) {
     <p
       className="write-request"
       data-parts="write:request"
-      style={placed({ slot })}
+      style={positionStyle({ slot })}
       data-newest={isNewest || undefined}
     >
-      <b>put {writeWords(put)}</b>{' '}
+      <b>put {formatWrite(put)}</b>{' '}
       <span data-ok={answeredUs !== null || undefined}>
         {answeredUs === null ? <Hourglass aria-hidden="true" /> : <CircleCheck aria-hidden="true" />}
         {answeredUs === null ? words.waits(timeOf(now - put.at)) : words.ok(timeOf(answeredUs))}
@@ -85,19 +85,19 @@ interface StoreProps {
   readonly scene: Scene;
   readonly store: SceneStore;
   readonly row: number;
-  readonly panes: Panes;
+  readonly panes: PaneOptions;
 }
 
 function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: StoreProps) {
   const { showsElection, showsTimers } = panes;
   const words = say.course.scene;
   const { id, role, term, isStalled, timer } = store;
-  const [hidesTerm, hidesTimer] = [useConcealed('terms'), useConcealed('timers')];
+  const [hidesTerm, hidesTimer] = [useIsSpoilerHidden('terms'), useIsSpoilerHidden('timers')];
   const savedUs = puts.at(-1)?.copies[row]?.savedUs ?? null;
   return (
     <section
       className="write-store"
-      style={placed({ row })}
+      style={positionStyle({ row })}
       data-role={role}
       data-parts={`write:${role} write:store-${id}`}
       aria-label={words.store(id)}
@@ -106,7 +106,7 @@ function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: S
         <b>{words.store(id)}</b> <span>{words.roles[role]}</span>{' '}
         {showsElection && !hidesTerm && <small>{say.causes.log.term(term)}</small>}
       </p>
-      {showsTimers && !hidesTimer && timer !== null && <Timer {...timer} />}
+      {showsTimers && !hidesTimer && timer !== null && <ElectionTimerDial {...timer} />}
       <p className="write-disk" data-parts="write:disks" data-stalled={isStalled || undefined}>
         <svg viewBox="0 0 36 40" aria-hidden="true">
           <path d="M2 8v24c0 8 32 8 32 0V8" />
@@ -118,31 +118,31 @@ function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: S
       {puts.map((put, slot) => (
         <Entry key={slot} {...{ put, slot, row }} />
       ))}
-      {talk !== null && <Speech talk={talk} store={id} />}
+      {talk !== null && <SpeechBubble talk={talk} store={id} />}
       {puts.length > 0 && staleRead === null && (
         <p className="write-saved" data-saved={savedUs !== null || undefined}>
-          <Dots dots={count.dots.slice(row, row + 1)} />
-          {!showsElection && <span>{savedUs === null ? words.notYet : `+${brief(savedUs)}`}</span>}
+          <VoteDots dots={count.dots.slice(row, row + 1)} />
+          {!showsElection && <span>{savedUs === null ? words.notYet : `+${briefDuration(savedUs)}`}</span>}
         </p>
       )}
     </section>
   );
 }
 
-function Entry({ put, slot, row }: { put: FollowedPut; slot: number; row: number }) {
+function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: number }) {
   const { state, isFresh = false } = put.copies[row] ?? {};
   if (state === undefined) return null;
   const words = { ...say.causes.log.states, ...say.course.scene.copies };
   return (
-    <p className="log-entry" style={placed({ slot })} data-state={state} data-parts={`write:${state}`}>
-      {state !== 'missing' && <b data-write="">{writeWords(put)}</b>}{' '}
+    <p className="log-entry" style={positionStyle({ slot })} data-state={state} data-parts={`write:${state}`}>
+      {state !== 'missing' && <b data-write="">{formatWrite(put)}</b>}{' '}
       <small data-fresh={isFresh || undefined}>{words[isFresh ? 'fresh' : state]}</small>
     </p>
   );
 }
 
 /** The tally of stores towards a majority. For a committed write it also draws the OK's path back to the client. */
-function Count({ scene: { count, puts }, put }: { scene: Scene; put: FollowedPut }) {
+function Count({ scene: { count, puts }, put }: { scene: Scene; put: WriteProgress }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
   const yes = dots.filter((dot) => dot === 'yes').length;
@@ -153,7 +153,7 @@ function Count({ scene: { count, puts }, put }: { scene: Scene; put: FollowedPut
       {count.of === 'disks' && put.isCommitted && (
         <i
           className="write-way"
-          style={placed({ slot: puts.length - 1 })}
+          style={positionStyle({ slot: puts.length - 1 })}
           data-arrived={put.answeredUs !== null || undefined}
           aria-hidden="true"
         >
@@ -161,7 +161,7 @@ function Count({ scene: { count, puts }, put }: { scene: Scene; put: FollowedPut
         </i>
       )}
       <p className="write-count" data-parts="write:count" data-enough={isEnough || undefined}>
-        <b>{words.tally(yes, dots.length)}</b> <Dots dots={dots} />
+        <b>{words.tally(yes, dots.length)}</b> <VoteDots dots={dots} />
         <span>{isEnough ? words.enough : words.tooFew}</span>
       </p>
     </>
@@ -173,7 +173,7 @@ function Loss({ put, found }: { put: Write; found: Write }) {
   const words = say.course.scene;
   return (
     <p className="write-count" data-parts="write:loss">
-      <span>{words.reads}</span> <b>{writeWords(found)}</b> <span>{words.instead(writeWords(put))}</span>
+      <span>{words.reads}</span> <b>{formatWrite(found)}</b> <span>{words.instead(formatWrite(put))}</span>
     </p>
   );
 }

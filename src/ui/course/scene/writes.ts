@@ -9,7 +9,7 @@ import type { Entry, Write } from '../../subjects/replicas.ts';
 const FRESH_US = 300_000;
 
 /** The state of one store's copy of a write. */
-export interface Copy {
+export interface WriteCopy {
   /**
    * The copy is `missing` once the write is committed without this store, and `ignored` once the leader has committed another entry at its
    * index.
@@ -22,10 +22,10 @@ export interface Copy {
 }
 
 /** One of the client's writes, on its way from the client to the disks and back. */
-export interface FollowedPut extends Write {
+export interface WriteProgress extends Write {
   readonly at: SimTime;
   /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store. */
-  readonly copies: readonly (Copy | null)[];
+  readonly copies: readonly (WriteCopy | null)[];
   readonly isCommitted: boolean;
   /** The write's latency; null while the client still waits for the answer. */
   readonly answeredUs: number | null;
@@ -41,13 +41,13 @@ export function writesAt(
   commands: readonly ScenarioCommand[],
   stores: readonly StoreId[],
   now: SimTime,
-): FollowedPut[] {
+): WriteProgress[] {
   const { replicas, told } = replicasAt(records, 1, now);
   const logs = stores.map((store) => replicas.get(store));
   const leader = logs.find((log) => log?.role === 'leader');
   const isIgnored = ({ index, term }: Entry) =>
     index <= (leader?.commit ?? 0) && (leader?.entries.get(index)?.term ?? term) > term;
-  const follow = ({ at, key, value }: Write & { at: SimTime }): FollowedPut => {
+  const follow = ({ at, key, value }: Write & { at: SimTime }): WriteProgress => {
     const isSame = (write: Write | null) => write?.key === key && write.value === value;
     const among = (entries?: ReadonlyMap<number, Entry>) =>
       [...(entries?.values() ?? [])].findLast(({ write, appendedAt }) => appendedAt >= at && isSame(write));
@@ -56,7 +56,7 @@ export function writesAt(
     const term = Math.max(...held.map((entry) => entry?.term ?? 0));
     const isCommitted = held.some((entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0));
     const answer = told.find((each) => each.at >= at && isSame(each));
-    const copies = held.map((entry, i): Copy | null => {
+    const copies = held.map((entry, i): WriteCopy | null => {
       if (entry === undefined) {
         if (among(logs[i]?.lost) !== undefined) return { state: 'lost', savedUs: null };
         return isCommitted ? { state: 'missing', savedUs: null } : null;

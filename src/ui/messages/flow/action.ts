@@ -1,12 +1,12 @@
 import type { Action } from '../../../model/command.ts';
-import type { ExperimentState, OwnWrite } from '../../../model/experiment.ts';
+import type { ExperimentState, CommandWriteProgress } from '../../../model/experiment.ts';
 import type { Flow, FlowSpec } from '../../../model/flow.ts';
 import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
 import type { Episode } from '../../narration/episode.ts';
 import type { Step } from '../../narration/evidence.ts';
-import { plainOf } from '../../narration/markup.ts';
-import { tellEpisode } from '../../narration/tell-episode.ts';
-import type { Moment } from '../../narration/tell-episode.ts';
+import { stripMarkup } from '../../narration/markup.ts';
+import { describeEpisode } from '../../narration/tell-episode.ts';
+import type { EpisodeContext } from '../../narration/tell-episode.ts';
 import { followOwnWrite } from '../../narration/write-steps.ts';
 
 /**
@@ -17,7 +17,7 @@ const ARROWS = { least: 3, most: 48 };
 const LANES_MAX = 10;
 
 /** The last command of an episode, with the title and the steps that the story's sentence gives it. */
-export interface ToldAction {
+export interface DescribedAction {
   readonly title: string;
   /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
   readonly steps: readonly Step[];
@@ -39,12 +39,12 @@ function isBeyondRule(action: Action): boolean {
  * Describes the episode's last command for the flow diagram. Returns null if the command can have no flow, for example if the sentence has
  * no steps for it.
  */
-export function tellAction(
+export function describeLastAction(
   episode: Episode,
   experiment: ExperimentState | null,
-  moment: Moment & { readonly ownWrite: OwnWrite | null; readonly isDurable: boolean },
-): ToldAction | null {
-  const told = tellEpisode(episode, experiment, moment);
+  moment: EpisodeContext & { readonly ownWrite: CommandWriteProgress | null; readonly isDurable: boolean },
+): DescribedAction | null {
+  const told = describeEpisode(episode, experiment, moment);
   const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later click, the sentence keeps showing the steps of the user's write, but the flow must follow the click.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
@@ -53,7 +53,7 @@ export function tellAction(
   const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
   const steps = found.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
   return {
-    title: plainOf(told.lastOpening).replace(/[.。]$/, ''),
+    title: stripMarkup(told.lastOpening).replace(/[.。]$/, ''),
     steps: [...found, ...all.filter(({ at }) => at === null)],
     spec: { action: command, from: command.at, steps },
     isFinished: found.length === all.length,
@@ -61,7 +61,7 @@ export function tellAction(
 }
 
 /** True if the flow has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
-export function isWorthDrawing({ isFinished }: ToldAction, flow: Flow | null): flow is Flow {
+export function isWorthDrawing({ isFinished }: DescribedAction, flow: Flow | null): flow is Flow {
   if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
   return flow.arrows.length >= ARROWS.least || !isFinished;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
-import { tellFlow } from './columns.ts';
+import { buildFlowDiagram } from './columns.ts';
 import { message } from './testing.ts';
 
 /** Returns the text of each column of a flow whose only step happened at `stepAt`, or is still expected if that is null. */
@@ -13,7 +13,7 @@ function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, rol
   const spec = { action: { do: 'kill', process: 'store-1' }, from: 0, steps: [] } as const;
   const action = { title: '', steps: [{ words: 'done', at: stepAt }], spec, isFinished: stepAt !== null };
   const marks = stepAt === null ? [] : [{ at: stepAt, timer: '', process: 'store-1' }];
-  return tellFlow(action, { lanes, arrows, marks, sent: 0 }).columns.map((column) =>
+  return buildFlowDiagram(action, { lanes, arrows, marks, sent: 0 }).columns.map((column) =>
     column.is === 'wait' ? column.lines.join(', ') : column.words,
   );
 }

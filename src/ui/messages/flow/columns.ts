@@ -2,10 +2,10 @@ import type { Flow, FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts
 import type { ProcessId } from '../../../model/ids.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { serverName } from '../../base/server-name.ts';
-import { timeOf } from '../../narration/step-time.ts';
-import { brief } from '../../strings/format.ts';
-import { labelOf, timerName, words } from '../labels.ts';
-import type { ToldAction } from './action.ts';
+import { formatStepTime } from '../../narration/step-time.ts';
+import { briefDuration } from '../../strings/format.ts';
+import { labelOf, timerName, messageStrings } from '../labels.ts';
+import type { DescribedAction } from './action.ts';
 
 /** A pause longer than this between two events of a flow is drawn as a wait column. */
 const WAIT_US = 20_000;
@@ -25,7 +25,7 @@ export interface LaneArrow {
   readonly message: FlowArrow;
 }
 
-export type Column = Timed &
+export type FlowColumn = Timed &
   (
     | { readonly is: 'role'; readonly lane: number; readonly words: string; readonly look: string }
     | { readonly is: 'step'; readonly lane: number | null; readonly words: string; readonly number: number }
@@ -36,18 +36,18 @@ export type Column = Timed &
   );
 
 /** The sequence diagram of one action, with all its text already in the page's language. */
-export interface ToldFlow {
+export interface FlowDiagram {
   readonly title: string;
   readonly from: SimTime;
   readonly lanes: readonly { readonly id: string; readonly name: string }[];
   /** The diagram's columns, sorted by time. */
-  readonly columns: readonly Column[];
+  readonly columns: readonly FlowColumn[];
 }
 
-export function tellFlow({ title, steps, spec: { from } }: ToldAction, flow: Flow): ToldFlow {
+export function buildFlowDiagram({ title, steps, spec: { from } }: DescribedAction, flow: Flow): FlowDiagram {
   const laneOf = (process: ProcessId) => flow.lanes.findIndex(({ processes }) => processes.includes(process));
-  const events: Column[] = [
-    ...steps.map((step, i): Column => {
+  const events: FlowColumn[] = [
+    ...steps.map((step, i): FlowColumn => {
       const { at = Infinity, timer = '', process = '' } = flow.marks[i] ?? {};
       const lane = laneOf(process);
       return {
@@ -55,14 +55,20 @@ export function tellFlow({ title, steps, spec: { from } }: ToldAction, flow: Flo
         at,
         timer,
         lane: lane < 0 ? null : lane,
-        words: `${step.words} ${timeOf(step, steps, from)}`.trim(),
+        words: `${step.words} ${formatStepTime(step, steps, from)}`.trim(),
         number: i + 1,
       };
     }),
     ...flow.lanes.flatMap(({ roles }, lane) =>
-      roles.map((role): Column => ({ is: 'role', at: role.at, timer: role.timer, lane, ...tellRole(role) })),
+      roles.map((role): FlowColumn => ({
+        is: 'role',
+        at: role.at,
+        timer: role.timer,
+        lane,
+        ...tellRole(role),
+      })),
     ),
-    ...flow.arrows.map((message): Column => {
+    ...flow.arrows.map((message): FlowColumn => {
       const arrows = [{ from: laneOf(message.from), to: laneOf(message.to), message }];
       return { is: 'arrows', at: message.at, timer: message.timer, words: labelOf(message.content), arrows };
     }),
@@ -73,12 +79,12 @@ export function tellFlow({ title, steps, spec: { from } }: ToldAction, flow: Flo
 }
 
 function nameOf({ id }: FlowLane): string {
-  const shared: Readonly<Record<string, string>> = words().lanes;
+  const shared: Readonly<Record<string, string>> = messageStrings().lanes;
   return shared[id] ?? (id.startsWith('r-') ? id : serverName(id));
 }
 
 function tellRole({ health, leads, campaigns, isOwner, spans }: FlowRole): { words: string; look: string } {
-  const { roles, comma } = words();
+  const { roles, comma } = messageStrings();
   if (health !== 'up') return { words: roles[health], look: 'down' };
   const isMoving = spans.some((state) => state !== 'Replicating');
   const moves = spans.includes('Prepare') ? roles.prepares : roles.takesOver;
@@ -98,14 +104,14 @@ function tellRole({ health, leads, campaigns, isOwner, spans }: FlowRole): { wor
  * Merges arrows into columns. An arrow joins an earlier one with the same label and sender or receiver, but never moves before a step or a
  * message that it follows.
  */
-function joined(events: readonly Column[]): Column[] {
-  const columns: Column[] = [];
+function joined(events: readonly FlowColumn[]): FlowColumn[] {
+  const columns: FlowColumn[] = [];
   for (const event of events) {
     const [own] = event.is === 'arrows' ? event.arrows : [];
-    const isBefore = (column: Column) =>
+    const isBefore = (column: FlowColumn) =>
       column.is !== 'arrows' ||
       column.arrows.some(({ to, message }) => to === own?.from && message.dueAt <= event.at);
-    const isLike = (column: Column) =>
+    const isLike = (column: FlowColumn) =>
       column.is === 'arrows' &&
       event.is === 'arrows' &&
       column.words === event.words &&
@@ -122,20 +128,20 @@ function joined(events: readonly Column[]): Column[] {
 }
 
 /** Appends a count, such as ×3, to the label of a column that represents more messages than it has arrowheads. */
-function withCount(column: Column): Column {
+function withCount(column: FlowColumn): FlowColumn {
   if (column.is !== 'arrows') return column;
   const count = column.arrows.reduce((sum, { message }) => sum + message.count, 0);
   const ways = new Set(column.arrows.map(({ from, to }) => `${from} ${to}`));
   return count > ways.size ? { ...column, words: `${column.words} ×${count}` } : column;
 }
 
-function withWaits(columns: readonly Column[], from: SimTime): Column[] {
-  return columns.flatMap((column, i): Column[] => {
+function withWaits(columns: readonly FlowColumn[], from: SimTime): FlowColumn[] {
+  return columns.flatMap((column, i): FlowColumn[] => {
     const { at, timer } = column;
     const us = at - Math.max(from, columns[i - 1]?.at ?? from);
     if (at === Infinity || us <= WAIT_US) return [column];
     return [
-      { is: 'wait', at, timer, lines: [brief(us), ...(timer === '' ? [] : [timerName(timer)])] },
+      { is: 'wait', at, timer, lines: [briefDuration(us), ...(timer === '' ? [] : [timerName(timer)])] },
       column,
     ];
   });

@@ -4,28 +4,28 @@ import type { Flow } from '../../../model/flow.ts';
 import { copyText } from '../../base/clipboard.ts';
 import { saveFile } from '../../base/file.ts';
 import { exportImage } from '../../image/picture.ts';
-import { sourceOf } from '../../image/source.ts';
-import { NAMES_PX } from '../../lanes/drawing.ts';
+import { attributionOf } from '../../image/source.ts';
+import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
 import { Lanes } from '../../lanes/lanes.tsx';
-import { place } from '../../stage/spot.tsx';
+import { rectStyle } from '../../stage/spot.tsx';
 import { usePage, useUi } from '../../state/context.ts';
 import { count } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import { coloursFor, useSize } from '../../widgets/layer.tsx';
 import { familyColour } from '../families.tsx';
-import { cardLines, words } from '../labels.ts';
+import { cardLines, messageStrings } from '../labels.ts';
 import { HoverCard } from '../spacetime-labels.tsx';
-import type { ToldAction } from './action.ts';
-import { tellFlow } from './columns.ts';
-import type { ToldFlow } from './columns.ts';
+import type { DescribedAction } from './action.ts';
+import { buildFlowDiagram } from './columns.ts';
+import type { FlowDiagram } from './columns.ts';
 import './flow.css';
-import { layoutFlow, leastHeight } from './layout.ts';
+import { layoutFlow, minFlowHeight } from './layout.ts';
 import type { FlowLayout } from './layout.ts';
 import { mermaidOf } from './mermaid.ts';
 import { FONT } from './place.ts';
 
 interface Props {
-  readonly action: ToldAction;
+  readonly action: DescribedAction;
   readonly flow: Flow;
   readonly isBehind: boolean;
   /** The control that switches to the diagram of all messages. */
@@ -45,18 +45,18 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
     at: state.shownAt,
     newest: state.shownNewest,
   }));
-  const told = useMemo(() => tellFlow(action, flow), [action, flow]);
+  const told = useMemo(() => buildFlowDiagram(action, flow), [action, flow]);
   const layout = useMemo(
     () => layoutFlow(told, size, (family) => familyColour(family, coloursFor(theme))),
     [told, size, theme],
   );
   const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
-  useRoom(pane, leastHeight(told.lanes.length), size.h);
+  useRoom(pane, minFlowHeight(told.lanes.length), size.h);
   usePlayheadInView(pane, Math.min(playhead, layout.w));
   const drawn = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
   return (
     <section
-      aria-label={words().flow.label}
+      aria-label={messageStrings().flow.label}
       className="flex min-h-0 min-w-0 flex-1 flex-col"
       data-view="flow"
       aria-busy={isBehind}
@@ -64,7 +64,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
       <header className="tool-head flow-head">
         {children}
         <span className="min-w-0 flex-1 truncate text-xs text-ink-2 max-sm:invisible">
-          {words().flow.count(drawn, count(flow.sent))}
+          {messageStrings().flow.count(drawn, count(flow.sent))}
         </span>
         <Exports told={told} figure={figure} />
       </header>
@@ -96,7 +96,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
 }
 
 /** A button over each column of arrows. Hovering shows the message's card, and a click seeks to the message's time. */
-function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; edge: number }) {
+function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowLayout; edge: number }) {
   const { controller } = usePage();
   const id = useId();
   const [pointed, point] = useState<number | null>(null);
@@ -115,7 +115,7 @@ function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; ed
           className="flow-arrow"
           style={
             {
-              ...place(label),
+              ...rectStyle(label),
               '--line-top': `${line.y - label.y}px`,
               '--line-height': `${line.h}px`,
             } as CSSProperties
@@ -145,16 +145,16 @@ function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; ed
   });
 }
 
-function Exports({ told, figure }: { told: ToldFlow; figure: RefObject<HTMLElement | null> }) {
+function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLElement | null> }) {
   const { controller, store } = usePage();
-  const said = words().flow;
+  const said = messageStrings().flow;
   const copy = async () => {
     const isCopied = await copyText(mermaidOf(told));
     if (!isCopied) saveFile('raftide-flow.mmd', mermaidOf(told), 'text/plain');
     controller.toast('info', isCopied ? said.copied : said.notCopied);
   };
   const save = async (pane: HTMLElement) => {
-    const source = sourceOf(store.getState(), pane);
+    const source = attributionOf(store.getState(), pane);
     try {
       saveFile(
         'raftide-flow.svg',
@@ -205,7 +205,7 @@ function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number): void
   useEffect(() => {
     const { current } = pane;
     if (current === null || !isPlaying) return;
-    if (x < current.scrollLeft + NAMES_PX || x > current.scrollLeft + current.clientWidth)
+    if (x < current.scrollLeft + LANE_NAMES_PX || x > current.scrollLeft + current.clientWidth)
       current.scrollTo({ left: x - current.clientWidth / 2 });
   }, [pane, x, isPlaying]);
 }

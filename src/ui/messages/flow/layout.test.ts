@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
-import type { Column } from './columns.ts';
-import { layoutFlow, leastHeight } from './layout.ts';
-import { arrow, role, step, told } from './testing.ts';
+import type { FlowColumn } from './columns.ts';
+import { layoutFlow, minFlowHeight } from './layout.ts';
+import { arrow, role, step, testDiagram } from './testing.ts';
 
 /** Lays out the columns at the minimum height, where the lanes are at y = 33, 63 and 93. */
-const laid = (...columns: Column[]) => layoutFlow(told(...columns), { w: 0, h: 0 }, () => '');
+const laid = (...columns: FlowColumn[]) => layoutFlow(testDiagram(...columns), { w: 0, h: 0 }, () => '');
 
 test('lanes keep their least distance, and spread in a higher pane up to a limit', () => {
-  const heights = [0, 120, 900].map((h) => layoutFlow(told(), { w: 0, h }, () => '').h);
-  expect(heights).toEqual([leastHeight(3), 120, 140]);
+  const heights = [0, 120, 900].map((h) => layoutFlow(testDiagram(), { w: 0, h }, () => '').h);
+  expect(heights).toEqual([minFlowHeight(3), 120, 140]);
 });
 
 test('an arrow ends at the edge of a bar, or else on the lane’s line', () => {
@@ -21,7 +21,8 @@ test('an arrow ends at the edge of a bar, or else on the lane’s line', () => {
 });
 
 test('a label has air towards one bar, and between two', () => {
-  const topOf = (...bars: Column[]) => laid(...bars, arrow(0, 0, 1, 'vote?')).drawing.arrows[0]?.text?.box.y;
+  const topOf = (...bars: FlowColumn[]) =>
+    laid(...bars, arrow(0, 0, 1, 'vote?')).drawing.arrows[0]?.text?.box.y;
   const [upper, lower] = [role(-1, 0, 'leads'), role(-1, 1, 'leads')];
   // A label is 12 px high, and the bars' edges are at 40 and 56.
   expect([topOf(), topOf(upper), topOf(lower), topOf(upper, lower)]).toEqual([42, 45.5, 38.5, 42]);

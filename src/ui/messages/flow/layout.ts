@@ -3,9 +3,9 @@ import type { SimTime } from '../../../model/time.ts';
 import { clamp, overlaps, rect } from '../../base/geometry.ts';
 import type { Rect, Size } from '../../base/geometry.ts';
 import type { Drawing, Label } from '../../lanes/drawing.ts';
-import type { ToldFlow } from './columns.ts';
-import { DOT_PX, gapsOf, INSET_PX, placeColumns, widthOf } from './place.ts';
-import type { Placed } from './place.ts';
+import type { FlowDiagram } from './columns.ts';
+import { DOT_PX, laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
+import type { PlacedColumn } from './place.ts';
 
 const HEAD_PX = 22;
 const BAR_PX = 14;
@@ -19,20 +19,20 @@ const TARGET_PX = 24;
 
 export interface FlowLayout extends Size {
   readonly drawing: Drawing;
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PlacedColumn[];
   /** Returns the clickable areas of a column of arrows: its label, which is large enough for a finger, and its line. */
-  targetsOf(placed: Placed): { readonly label: Rect; readonly line: Rect };
+  targetsOf(placed: PlacedColumn): { readonly label: Rect; readonly line: Rect };
   /** Returns the x coordinate that separates what has happened by `at` from what comes later. */
   edgeAt(at: SimTime): number;
 }
 
-export function leastHeight(lanes: number): number {
+export function minFlowHeight(lanes: number): number {
   return HEAD_PX + 2 * MARGIN_PX + Math.max(0, lanes - 1) * PITCH_PX.least;
 }
 
 const labelAt = (words: string, x: number, y: number): Label => ({
   words,
-  box: rect(x, y - TEXT_PX / 2, widthOf(words), TEXT_PX),
+  box: rect(x, y - TEXT_PX / 2, labelWidth(words), TEXT_PX),
 });
 
 /**
@@ -40,7 +40,7 @@ const labelAt = (words: string, x: number, y: number): Label => ({
  * so nothing crosses.
  */
 export function layoutFlow(
-  told: ToldFlow,
+  told: FlowDiagram,
   room: Size,
   colourOf: (family: FlightFamily) => string,
 ): FlowLayout {
@@ -61,7 +61,7 @@ export function layoutFlow(
   // Centres a label vertically in the space between the bars above and below it.
   const labelIn = (gap: number, words: string, x: number) => {
     const takenOf = (lane: number) =>
-      bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, widthOf(words), 2))) ? BAR_PX / 2 : 0;
+      bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, labelWidth(words), 2))) ? BAR_PX / 2 : 0;
     return labelAt(words, x, yOf(gap + 0.5) + (takenOf(gap) - takenOf(gap + 1)) / 2);
   };
   const arrows = placed.flatMap(({ column, x, gap }) =>
@@ -77,7 +77,9 @@ export function layoutFlow(
   );
   const shades = placed.flatMap(({ column, x, w }) => {
     if (column.is !== 'wait') return [];
-    const texts = column.lines.slice(0, gaps).map((line, i) => labelIn(i, line, x + (w - widthOf(line)) / 2));
+    const texts = column.lines
+      .slice(0, gaps)
+      .map((line, i) => labelIn(i, line, x + (w - labelWidth(line)) / 2));
     return { box: rect(x, HEAD_PX + 1, w, height - HEAD_PX - 2), look: 'wait', texts };
   });
   const lanes = told.lanes.map(({ name }, i) => ({
@@ -102,8 +104,8 @@ export function layoutFlow(
       ),
     },
     targetsOf({ column, x, gap }) {
-      const [top = 0, ...rest] = gapsOf(column);
-      const w = Math.max(TARGET_PX, widthOf(column.is === 'arrows' ? column.words : '') + 12);
+      const [top = 0, ...rest] = laneGapsCrossed(column);
+      const w = Math.max(TARGET_PX, labelWidth(column.is === 'arrows' ? column.words : '') + 12);
       return {
         label: rect(x - 5, yOf(gap + 0.5) - TARGET_PX / 2, w, TARGET_PX),
         line: rect(x - 5, yOf(top), 10, (1 + rest.length) * pitch),
@@ -114,7 +116,7 @@ export function layoutFlow(
 }
 
 function stepsOf(
-  placed: readonly Placed[],
+  placed: readonly PlacedColumn[],
   yOf: (lane: number) => number,
   labels: readonly Label[],
 ): Pick<Drawing, 'guides' | 'marks'> {
@@ -139,17 +141,21 @@ function stepsOf(
   return { guides, marks };
 }
 
-function barsOf(placed: readonly Placed[], yOf: (lane: number) => number, right: number): Drawing['bars'] {
+function barsOf(
+  placed: readonly PlacedColumn[],
+  yOf: (lane: number) => number,
+  right: number,
+): Drawing['bars'] {
   return placed.flatMap(({ column, x }, i) => {
     if (column.is !== 'role' || column.words === '') return [];
     const { lane, words, look } = column;
     const later = placed.slice(i + 1);
     const next = later.find((each) => each.column.is === 'role' && each.column.lane === lane);
     const end = next === undefined ? right : next.x - SEAM_PX;
-    const crosses = ({ column: other }: Placed) =>
+    const crosses = ({ column: other }: PlacedColumn) =>
       other.is === 'step'
         ? other.lane === lane
-        : [lane - 1, lane].every((gap) => gapsOf(other).includes(gap));
+        : [lane - 1, lane].every((gap) => laneGapsCrossed(other).includes(gap));
     // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses.
     const cuts = [
       x,
@@ -157,7 +163,7 @@ function barsOf(placed: readonly Placed[], yOf: (lane: number) => number, right:
       end,
     ];
     const start =
-      cuts.find((cut, j) => (cuts[j + 1] ?? 0) - cut > widthOf(words) + INSET_PX.bar + DOT_PX) ?? x;
+      cuts.find((cut, j) => (cuts[j + 1] ?? 0) - cut > labelWidth(words) + INSET_PX.bar + DOT_PX) ?? x;
     const box = rect(x, yOf(lane) - BAR_PX / 2, end - x, BAR_PX);
     return {
       box,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { mermaidOf } from './mermaid.ts';
-import { arrow, role, step, told } from './testing.ts';
+import { arrow, role, step, testDiagram } from './testing.ts';
 
 test('messages keep their fates and counts, steps and waits are notes, and what is still expected is left out', () => {
-  const flow = told(
+  const flow = testDiagram(
     role(-1, 0, 'leads'),
     arrow(0, 0, 1, 'MsgVote'),
     arrow(1, 0, 2, 'MsgVote', { fate: 'lost', count: 4 }),
@@ -28,11 +28,11 @@ test('messages keep their fates and counts, steps and waits are notes, and what 
 });
 
 test('a key in the title can neither end its line nor become HTML', () => {
-  expect(mermaidOf({ ...told(), title: 'a;<b>\n%%' })).toContain(': a#59;#60;b#62;#10;#37;#37;\n');
+  expect(mermaidOf({ ...testDiagram(), title: 'a;<b>\n%%' })).toContain(': a#59;#60;b#62;#10;#37;#37;\n');
 });
 
 test('a flow that has no lane yet is only its title', () => {
-  expect(mermaidOf({ ...told(step(0, null, 'cut')), lanes: [] })).toBe(
+  expect(mermaidOf({ ...testDiagram(step(0, null, 'cut')), lanes: [] })).toBe(
     'sequenceDiagram\n  title You did it\n',
   );
 });

@@ -1,5 +1,5 @@
 import { labelOf } from '../labels.ts';
-import type { Column, ToldFlow } from './columns.ts';
+import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 /**
  * Replaces the characters that Mermaid reads as syntax or HTML with its character references. A title may contain a key that the user
@@ -10,12 +10,12 @@ function escaped(text: string): string {
 }
 
 /** Returns the steps that have happened and their messages as the source of a Mermaid sequence diagram. */
-export function mermaidOf({ title, lanes, columns }: ToldFlow): string {
+export function mermaidOf({ title, lanes, columns }: FlowDiagram): string {
   // Before its first message a flow may have no lane. A Mermaid note needs a participant, so write only the title.
   if (lanes.length === 0) return `sequenceDiagram\n  title ${escaped(title)}\n`;
   const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
   const everyLane = [...new Set([ids[0], ids.at(-1)])].join();
-  const linesOf = (column: Column): string[] => {
+  const linesOf = (column: FlowColumn): string[] => {
     if (column.is === 'role' || column.at === Infinity) return [];
     if (column.is === 'wait') return [`Note over ${everyLane}: ${escaped(column.lines.join(', '))}`];
     if (column.is === 'step')

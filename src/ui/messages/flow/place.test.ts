@@ -1,23 +1,28 @@
 import { expect, test } from 'vitest';
-import { NAMES_PX } from '../../lanes/drawing.ts';
-import type { Column } from './columns.ts';
-import { gapsOf, INSET_PX, placeColumns, widthOf } from './place.ts';
-import { arrow, role, step, told } from './testing.ts';
+import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import type { FlowColumn } from './columns.ts';
+import { laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
+import { arrow, role, step, testDiagram } from './testing.ts';
 
 const LONG = 'rows, initialized';
-const tight = (...columns: Column[]) => placeColumns(told(...columns), 0).placed;
-const distance = (...columns: [Column, Column]) => tight(...columns).reduce((x, each) => each.x - x, 0);
+const tight = (...columns: FlowColumn[]) => placeColumns(testDiagram(...columns), 0).placed;
+const distance = (...columns: [FlowColumn, FlowColumn]) =>
+  tight(...columns).reduce((x, each) => each.x - x, 0);
 
 test('an arrow crosses the gaps between its ends', () => {
-  expect([arrow(0, 3, 1, ''), arrow(0, 0, 1, ''), step(0, 1, '')].map(gapsOf)).toEqual([[1, 2], [0], []]);
+  expect([arrow(0, 3, 1, ''), arrow(0, 0, 1, ''), step(0, 1, '')].map(laneGapsCrossed)).toEqual([
+    [1, 2],
+    [0],
+    [],
+  ]);
 });
 
 test('only what would cross a label waits for its end', () => {
   const first = arrow(0, 0, 1, LONG);
-  expect(distance(first, arrow(1, 1, 0, 'ok'))).toBeGreaterThan(INSET_PX.label + widthOf(LONG));
+  expect(distance(first, arrow(1, 1, 0, 'ok'))).toBeGreaterThan(INSET_PX.label + labelWidth(LONG));
   expect(distance(first, arrow(1, 1, 2, 'ok'))).toBe(11);
-  expect(distance(first, { is: 'wait', at: 1, timer: '', lines: ['1 s'] })).toBeGreaterThan(widthOf(LONG));
-  expect(distance(step(0, 0, LONG), step(1, 1, 'next'))).toBeGreaterThan(INSET_PX.bar + widthOf(LONG));
+  expect(distance(first, { is: 'wait', at: 1, timer: '', lines: ['1 s'] })).toBeGreaterThan(labelWidth(LONG));
+  expect(distance(step(0, 0, LONG), step(1, 1, 'next'))).toBeGreaterThan(INSET_PX.bar + labelWidth(LONG));
 });
 
 test('a label takes the gap that the next arrow leaves free, or else the one at its receiver', () => {
@@ -28,14 +33,14 @@ test('a label takes the gap that the next arrow leaves free, or else the one at 
 
 test('a role from before the command begins at the names, and a later one at its step', () => {
   const [before, mark, after] = tight(role(-1, 0, 'leads'), step(5, 0, 'elected'), role(5, 0, 'follows'));
-  expect([before?.x, after?.x]).toEqual([NAMES_PX, mark?.x]);
-  expect(mark?.x).toBeGreaterThan(NAMES_PX + INSET_PX.bar + widthOf('leads'));
+  expect([before?.x, after?.x]).toEqual([LANE_NAMES_PX, mark?.x]);
+  expect(mark?.x).toBeGreaterThan(LANE_NAMES_PX + INSET_PX.bar + labelWidth('leads'));
 });
 
 test('columns spread to fill the room, and widen it where their labels need more', () => {
-  const flow = told(arrow(0, 0, 1, LONG), arrow(1, 1, 0, LONG));
+  const flow = testDiagram(arrow(0, 0, 1, LONG), arrow(1, 1, 0, LONG));
   const [narrow, wide] = [placeColumns(flow, 100), placeColumns(flow, 1_000)];
-  expect(narrow.width).toBeGreaterThan(NAMES_PX + 2 * widthOf(LONG));
+  expect(narrow.width).toBeGreaterThan(LANE_NAMES_PX + 2 * labelWidth(LONG));
   expect(wide.width).toBe(1_000);
   expect(wide.placed[1]?.x).toBeGreaterThan(narrow.placed[1]?.x ?? Infinity);
 });

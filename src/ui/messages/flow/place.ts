@@ -1,6 +1,6 @@
 import { textWidth } from '../../base/text-width.ts';
-import { NAMES_PX } from '../../lanes/drawing.ts';
-import type { Column, ToldFlow } from './columns.ts';
+import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
+import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 export const FONT = { px: 11.5, weight: 600 };
 export const DOT_PX = 8;
@@ -9,18 +9,18 @@ export const INSET_PX = { label: 7, bar: 12 };
 /** The most extra space, in pixels, that is put between columns to fill the width. */
 const AIR_PX = 48;
 
-export const widthOf = (words: string) => textWidth(words, FONT);
+export const labelWidth = (words: string) => textWidth(words, FONT);
 
 /** A column of the flow diagram with its position. An arrow's label is drawn in the space below lane number `gap`. */
-export interface Placed {
-  readonly column: Column;
+export interface PlacedColumn {
+  readonly column: FlowColumn;
   readonly x: number;
   readonly w: number;
   readonly gap: number;
 }
 
 /** Places the columns from left to right, as far apart as `width` allows. The returned width is larger if the labels need more room. */
-export function placeColumns(told: ToldFlow, width: number): { placed: Placed[]; width: number } {
+export function placeColumns(told: FlowDiagram, width: number): { placed: PlacedColumn[]; width: number } {
   for (let air = AIR_PX; ; air--) {
     const row = new Row(told, air);
     if (row.right <= width || air === 0)
@@ -29,7 +29,7 @@ export function placeColumns(told: ToldFlow, width: number): { placed: Placed[];
 }
 
 /** Returns the gaps between lanes that a column's arrows cross, each as the index of the lane above it. */
-export function gapsOf(column: Column): number[] {
+export function laneGapsCrossed(column: FlowColumn): number[] {
   if (column.is !== 'arrows') return [];
   const ends = column.arrows.flatMap(({ from, to }) => [from, to]);
   const top = Math.min(...ends);
@@ -38,15 +38,15 @@ export function gapsOf(column: Column): number[] {
 
 /** Assigns each column its x. A label extends to the right of its column, and a later column that would cross the label is moved past it. */
 class Row {
-  readonly placed: Placed[] = [];
-  private x = NAMES_PX;
+  readonly placed: PlacedColumn[] = [];
+  private x = LANE_NAMES_PX;
   /** The x from which the row of step labels, each lane, and the gap below each lane are free again. */
   private headFree = 0;
   private readonly laneFree = new Map<number | null, number>();
   private readonly gapFree = new Map<number, number>();
 
   constructor(
-    private readonly told: ToldFlow,
+    private readonly told: FlowDiagram,
     private readonly air: number,
   ) {
     for (const [i, column] of told.columns.entries())
@@ -57,28 +57,28 @@ class Row {
     return Math.max(this.x + 16, this.headFree, ...this.laneFree.values(), ...this.gapFree.values()) + 12;
   }
 
-  private place(column: Column, i: number): Partial<Placed> & { x: number } {
+  private place(column: FlowColumn, i: number): Partial<PlacedColumn> & { x: number } {
     const { air } = this;
     switch (column.is) {
       case 'wait': {
         const x = Math.max(this.x + 12, ...this.gapFree.values());
-        const w = Math.max(...column.lines.map(widthOf)) + 10 + air;
+        const w = Math.max(...column.lines.map(labelWidth)) + 10 + air;
         this.x = x + w;
         return { x, w };
       }
       case 'step': {
         const x = Math.max(this.x + 14 + air / 2, this.headFree, this.laneFree.get(column.lane) ?? 0);
-        this.headFree = x + INSET_PX.bar + widthOf(column.words) + 2 * DOT_PX;
+        this.headFree = x + INSET_PX.bar + labelWidth(column.words) + 2 * DOT_PX;
         this.x = x + 4;
         return { x };
       }
       case 'role':
         return { x: this.placeRole(column) };
       case 'arrows': {
-        const gaps = gapsOf(column);
+        const gaps = laneGapsCrossed(column);
         const x = Math.max(this.x + 11 + air, ...gaps.map((gap) => (this.gapFree.get(gap) ?? 0) + air / 2));
         const gap = this.quietest(gaps, i, column.arrows[0]?.to ?? 0);
-        this.gapFree.set(gap, x + INSET_PX.label + widthOf(column.words) + 7);
+        this.gapFree.set(gap, x + INSET_PX.label + labelWidth(column.words) + 7);
         this.x = x;
         return { x, gap };
       }
@@ -86,11 +86,11 @@ class Row {
   }
 
   /** Returns the x at which a role's bar begins: at the step with the same time, if there is one. */
-  private placeRole({ at, lane, words }: Column & { is: 'role' }): number {
+  private placeRole({ at, lane, words }: FlowColumn & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
-    const start = at < this.told.from ? NAMES_PX : (step?.x ?? this.x + 4);
+    const start = at < this.told.from ? LANE_NAMES_PX : (step?.x ?? this.x + 4);
     const x = Math.max(start, this.laneFree.get(lane) ?? 0);
-    this.laneFree.set(lane, words === '' ? x : x + INSET_PX.bar + widthOf(words) + DOT_PX + 4);
+    this.laneFree.set(lane, words === '' ? x : x + INSET_PX.bar + labelWidth(words) + DOT_PX + 4);
     this.x = Math.max(this.x, x);
     return x;
   }
@@ -104,7 +104,7 @@ class Row {
       .slice(i + 1)
       .filter(({ is }) => is === 'arrows')
       .slice(0, 3)
-      .map(gapsOf);
+      .map(laneGapsCrossed);
     const freeFor = (gap: number) => [...next, [gap]].findIndex((crossed) => crossed.includes(gap));
     const distance = (gap: number) => Math.abs(gap + 0.5 - receiver);
     return gaps.toSorted((a, b) => freeFor(b) - freeFor(a) || distance(a) - distance(b))[0] ?? 0;

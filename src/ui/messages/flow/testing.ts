@@ -1,5 +1,5 @@
 import type { FlowArrow } from '../../../model/flow.ts';
-import type { Column, ToldFlow } from './columns.ts';
+import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 /** Builds a test message between two stores that takes 100 µs. */
 export function message(
@@ -22,21 +22,21 @@ export function arrow(
   to: number,
   words: string,
   more: Partial<FlowArrow> = {},
-): Column {
+): FlowColumn {
   const arrows = [{ from, to, message: message(at, from, to, words, more) }];
   return { is: 'arrows', at, timer: '', words, arrows };
 }
 
-export function role(at: number, lane: number, words: string): Column {
+export function role(at: number, lane: number, words: string): FlowColumn {
   return { is: 'role', at, timer: '', lane, words, look: 'role' };
 }
 
-export function step(at: number, lane: number | null, words: string): Column {
+export function step(at: number, lane: number | null, words: string): FlowColumn {
   return { is: 'step', at, timer: '', lane, words, number: 1 };
 }
 
 /** Builds a test flow from `columns`, with three lanes and its command at time 0. */
-export function told(...columns: Column[]): ToldFlow {
+export function testDiagram(...columns: FlowColumn[]): FlowDiagram {
   const lanes = [0, 1, 2].map((i) => ({ id: `store-${i}`, name: `Store ${i}` }));
   return { title: 'You did it', from: 0, lanes, columns };
 }

@@ -10,9 +10,9 @@ import type { Episode } from '../../narration/episode.ts';
 import { areCommitsDurable } from '../../narration/write-steps.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import { useShown } from '../../transport/use-narrative.ts';
-import { isWorthDrawing, tellAction } from './action.ts';
-import type { ToldAction } from './action.ts';
+import { useShownState } from '../../transport/use-narrative.ts';
+import { isWorthDrawing, describeLastAction } from './action.ts';
+import type { DescribedAction } from './action.ts';
 
 const BUDGET_MS = 12;
 /** When the flow diagram runs its own experiment on a command, the experiment looks this far beyond the playhead. */
@@ -24,7 +24,7 @@ const AHEAD_US = 400_000;
  */
 export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
-  | { readonly is: 'drawn'; readonly action: ToldAction; readonly flow: Flow }
+  | { readonly is: 'drawn'; readonly action: DescribedAction; readonly flow: Flow }
 );
 
 const PENDING: FlowState = { is: 'pending', isBehind: true };
@@ -37,13 +37,13 @@ interface Question<T> {
 
 /** Returns the message flow of the last action before the playhead. While an update is computed, the previous flow of the same action stays. */
 export function useFlow(): FlowState {
-  const state = useShown();
+  const state = useShownState();
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
   const { episode, experiment, isAsking } = useEpisode(state);
   const action =
     scenario === null || frame === null || episode === null
       ? null
-      : tellAction(episode, experiment, {
+      : describeLastAction(episode, experiment, {
           frame,
           now,
           marks,
@@ -62,7 +62,7 @@ export function useFlow(): FlowState {
     : { is: 'too-little', isBehind };
 }
 
-function flowQuestion(action: ToldAction): Question<{ action: ToldAction; flow: Flow | null }> {
+function flowQuestion(action: DescribedAction): Question<{ action: DescribedAction; flow: Flow | null }> {
   return {
     key: JSON.stringify(action.spec),
     async ask(engine) {

@@ -2,7 +2,7 @@ import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import { refTo, storeOf } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
-import { cannot } from '../verbs.ts';
+import { disabledVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
@@ -57,8 +57,8 @@ function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | n
 
 function killVerb(region: RegionRow | undefined, [agent]: readonly StoreRow[]): Verb {
   const { why } = say.story.verbs;
-  if (region?.leader === 0) return cannot('kill-agent', why.noLeader(region.id));
-  if (agent === undefined) return cannot('kill-agent', why.noAgent);
+  if (region?.leader === 0) return disabledVerb('kill-agent', why.noLeader(region.id));
+  if (agent === undefined) return disabledVerb('kill-agent', why.noAgent);
   return {
     id: 'kill-agent',
     action: { do: 'kill', process: agent.process },
@@ -87,8 +87,8 @@ function cutVerb(
   }
   const leader = stores.find(({ id }) => id === region?.leader);
   const agent = agents.find(({ health }) => health === 'up');
-  if (leader === undefined) return cannot('cut-agent', why.noLeader(region?.id ?? 0));
-  if (agent === undefined) return cannot('cut-agent', why.noAgent);
+  if (leader === undefined) return disabledVerb('cut-agent', why.noLeader(region?.id ?? 0));
+  if (agent === undefined) return disabledVerb('cut-agent', why.noAgent);
   return {
     id: 'cut-agent',
     action: {

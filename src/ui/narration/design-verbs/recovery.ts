@@ -1,11 +1,11 @@
 import type { RecoveryReport } from '../../../model/report.ts';
-import type { RecoveryWay } from '../../../model/recovery.ts';
+import type { RecoveryMethod } from '../../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { hasRedoLog } from '../../../scenario/document/baselines.ts';
-import { beforeDisaster } from '../../base/playable.ts';
-import type { WayBack } from '../../base/playable.ts';
+import { rewindBeforeDisaster } from '../../base/playable.ts';
+import type { RewindTarget } from '../../base/playable.ts';
 import { say } from '../../strings/index.ts';
-import { cannot, goingBack } from '../verbs.ts';
+import { disabledVerb, rewindingVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
@@ -20,19 +20,19 @@ export function recoveryVerbs(context: VerbContext): Verb[] {
   const disaster: Verb =
     recovery === null
       ? { id: 'disaster', action: { do: 'disaster' }, target: '', about: [] }
-      : goingBack('disaster', beforeDisaster(recovery));
+      : rewindingVerb('disaster', rewindBeforeDisaster(recovery));
   return [disaster, ...RECOVERIES.map(([id, way]) => recoverVerb(id, way, context))];
 }
 
-function recoverVerb(id: Verb['id'], way: RecoveryWay, { scenario, frame }: VerbContext): Verb {
+function recoverVerb(id: Verb['id'], way: RecoveryMethod, { scenario, frame }: VerbContext): Verb {
   const { why } = say.story.verbs;
   const { recovery } = frame;
-  if (way === 'redo' && !hasRedoLog(scenario)) return cannot(id, why.noRedoLog);
+  if (way === 'redo' && !hasRedoLog(scenario)) return disabledVerb(id, why.noRedoLog);
   if (way !== 'redo' && scenario.cluster.changefeeds.every((each) => each.syncpointIntervalUs === undefined))
-    return cannot(id, why.noSyncpoints);
-  if (recovery === null || recovery.way === 'switchover') return cannot(id, why.noDisaster);
+    return disabledVerb(id, why.noSyncpoints);
+  if (recovery === null || recovery.way === 'switchover') return disabledVerb(id, why.noDisaster);
   const wayBack = wayBackToRecover(recovery, frame.run === 'running');
-  if (wayBack !== null) return goingBack(id, wayBack);
+  if (wayBack !== null) return rewindingVerb(id, wayBack);
   return {
     id,
     action: { do: 'recover', way },
@@ -45,7 +45,10 @@ function recoverVerb(id: Verb['id'], way: RecoveryWay, { scenario, frame }: Verb
  * Returns the time to rewind to before a recovery can start; null if one can start now. A second recovery method starts at the same time as
  * the first did.
  */
-function wayBackToRecover({ way, disasterAtMs, phases }: RecoveryReport, isRunning: boolean): WayBack | null {
+function wayBackToRecover(
+  { way, disasterAtMs, phases }: RecoveryReport,
+  isRunning: boolean,
+): RewindTarget | null {
   const disasterAt = Math.round(disasterAtMs * US_PER_MS);
   const [first, second] = phases;
   const hasBegun = way !== null || phases.at(-1)?.name === 'prepare';

@@ -6,7 +6,7 @@ import { processOf, refTo } from '../../base/refs.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { say } from '../../strings/index.ts';
 import { spansAt } from '../../subjects/spans.ts';
-import { cannot, killVerb } from '../verbs.ts';
+import { disabledVerb, killVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
@@ -25,7 +25,7 @@ function addVerb(frame: Frame): Verb {
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
   const [zone] = storeZones(frame).toSorted((a, b) => running(a.id) - running(b.id));
   if (zone === undefined || frame.captures.length >= LIMITS.captures)
-    return cannot('add-capture', say.story.verbs.why.captureLimit);
+    return disabledVerb('add-capture', say.story.verbs.why.captureLimit);
   return {
     id: 'add-capture',
     action: { do: 'addCapture', az: zone.id },
@@ -39,7 +39,7 @@ function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | nu
   const { why, target } = say.story.verbs;
   const { changefeed, columns } = spansAt(frame, chosen);
   const name = frame.tables === null ? {} : ({ name: 'move-table' } as const);
-  const refused = (reason: string) => ({ ...cannot('move-span', reason), ...name });
+  const refused = (reason: string) => ({ ...disabledVerb('move-span', reason), ...name });
   const state = deliveryOf(frame, changefeed)?.state ?? 'removed';
   if (state === 'stopped') return refused(why.changefeedPaused);
   if (state === 'failed') return refused(why.changefeedFailed);
@@ -84,7 +84,7 @@ function ownerOf({ captures }: Frame): CaptureRow | undefined {
 function ownerVerb(frame: Frame): Verb {
   const { why, target } = say.story.verbs;
   const process = ownerOf(frame)?.process;
-  if (process === undefined) return cannot('kill-owner', why.noOwner);
+  if (process === undefined) return disabledVerb('kill-owner', why.noOwner);
   return {
     id: 'kill-owner',
     action: { do: 'kill', process },

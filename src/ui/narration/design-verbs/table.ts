@@ -1,6 +1,6 @@
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import { wayBackOf } from '../../base/playable.ts';
-import { goingBack } from '../verbs.ts';
+import { rewindTargetOf } from '../../base/playable.ts';
+import { rewindingVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import { agentVerbs } from './agents.ts';
 import type { VerbContext } from './context.ts';
@@ -20,8 +20,8 @@ const VERBS_OF: Readonly<Record<DesignId, (context: VerbContext) => readonly Ver
 export function verbsFor(design: DesignId | null, context: VerbContext): readonly Verb[] {
   if (design === null) return context.usual;
   const verbs = VERBS_OF[design](context);
-  const wayBack = wayBackOf(context.frame);
+  const wayBack = rewindTargetOf(context.frame);
   // The recovery buttons are meant to be used after a disaster, so a disaster does not make them rewind.
   if (wayBack === null || (design === 'undo' && wayBack.why === 'disaster')) return verbs;
-  return verbs.map(({ id }) => goingBack(id, wayBack));
+  return verbs.map(({ id }) => rewindingVerb(id, wayBack));
 }

@@ -5,11 +5,11 @@ import { DEFAULT_VIEW, frontendOf, nodeOf } from '../../../model/streaming/spec.
 import { US_PER_MS } from '../../../model/time.ts';
 import { refTo, viewOf } from '../../base/refs.ts';
 import { say } from '../../strings/index.ts';
-import { cannot } from '../verbs.ts';
+import { disabledVerb } from '../verbs.ts';
 import type { Verb } from '../verbs.ts';
 import type { VerbContext } from './context.ts';
 
-export const SLOW_US = 150 * US_PER_MS;
+export const SLOW_VIEW_ROW_US = 150 * US_PER_MS;
 
 export function isSlow({ rowUs }: Pick<ViewRow, 'rowUs'>): boolean {
   return rowUs > US_PER_MS;
@@ -21,7 +21,7 @@ export function nodeNumberOf(process: string): string | undefined {
 }
 
 /** Returns when a view will be moved off its unresponsive compute node; null if the view is not waiting for that timeout. */
-export function moveOf({ cause, process }: ViewRow) {
+export function pendingViewMove({ cause, process }: ViewRow) {
   if (cause?.end !== 'timeout' || cause.endsAtMs === null || !cause.who.includes(process)) return null;
   return { process, node: nodeNumberOf(process) ?? '', endsAtMs: cause.endsAtMs };
 }
@@ -40,7 +40,9 @@ export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'sel
   const chosen = viewOf(selection, frame) ?? all.find(({ view }) => isSlow(view)) ?? all.at(-1);
   const { why } = say.story.verbs;
   if (chosen === undefined)
-    return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) => cannot(id, why.noView));
+    return (['slow-view', 'fail-view', 'kill-node', 'query'] as const).map((id) =>
+      disabledVerb(id, why.noView),
+    );
   const { name } = chosen.view;
   const copies = all.filter(({ view }) => view.name === name);
   const about = copies.map(({ stream }) => refTo.view(stream.id, name));
@@ -49,19 +51,19 @@ export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'sel
   const stopped = copies.find(({ view }) => !isUp(view.process, frame));
   const obstacle = stopped && why.nodeDown(nodeNumberOf(stopped.view.process) ?? '');
   const isRestarting = copies.some(({ view }) => view.state === 'restarting' || view.lacksActor === true);
-  const rowUs = isSlow(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_US;
+  const rowUs = isSlow(chosen.view) ? DEFAULT_VIEW.rowUs : SLOW_VIEW_ROW_US;
   const slow = verb('slow-view', { do: 'slowView', view: name, rowUs, ...where });
   return [
     obstacle === undefined
       ? { ...slow, ...(isSlow(chosen.view) && { name: 'restore-speed' }) }
-      : cannot('slow-view', obstacle),
+      : disabledVerb('slow-view', obstacle),
     obstacle === undefined && !isRestarting
       ? verb('fail-view', { do: 'failActor', view: name, ...where })
-      : cannot('fail-view', obstacle ?? why.restarting(name)),
+      : disabledVerb('fail-view', obstacle ?? why.restarting(name)),
     nodeVerb(stopped ?? chosen, copies, frame),
     copies.every(({ stream }) => isUp(frontendOf(stream.id), frame))
       ? verb('query', { do: 'sql', text: `SELECT * FROM ${name}`, ...where })
-      : cannot('query', why.noFrontend),
+      : disabledVerb('query', why.noFrontend),
   ];
 }
 

@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
-import { useJudged } from '../../actions/judge.ts';
-import { dropsFor } from '../../offers/drops.ts';
-import type { Drop } from '../../offers/drops.ts';
+import { useCheckedOffers } from '../../actions/judge.ts';
+import { dropTargetsFor } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
-import { cutsOf, offersTo } from '../../offers/offers.ts';
+import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
 import { refTo, regionOf } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
-import type { Grab } from './grab.ts';
-import { endsOf, linkOf, pullOf, rowOf } from './grab.ts';
+import type { DragState } from './grab.ts';
+import { strokeEndZones, linkBetweenZones, zoneDragAction, storeRowRect } from './grab.ts';
 import { say } from '../../strings/index.ts';
 
 /** The overlay during a drag on the stage: what is dragged, where it can be dropped, and what a drop there would do. */
-export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame; layout: StageLayout }) {
+export function DragOverlay({ grab, frame, layout }: { grab: DragState; frame: Frame; layout: StageLayout }) {
   return (
     <div className="pointer-events-none absolute inset-0 z-10" data-grab={grab.what}>
       {grab.what === 'replica' && <Replica grab={grab} frame={frame} layout={layout} />}
@@ -25,17 +25,24 @@ export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame;
   );
 }
 
-type Of<W extends Grab['what']> = { grab: Extract<Grab, { what: W }>; frame: Frame; layout: StageLayout };
+type Of<W extends DragState['what']> = {
+  grab: Extract<DragState, { what: W }>;
+  frame: Frame;
+  layout: StageLayout;
+};
 
 function Replica({ grab, frame, layout }: Of<'replica'>) {
-  const offers = useMemo(() => dropsFor(frame, grab.ref).flatMap((drop) => drop.offers), [frame, grab.ref]);
-  const drops = dropsFor(frame, grab.ref, useJudged(offers));
+  const offers = useMemo(
+    () => dropTargetsFor(frame, grab.ref).flatMap((drop) => drop.offers),
+    [frame, grab.ref],
+  );
+  const drops = dropTargetsFor(frame, grab.ref, useCheckedOffers(offers));
   const over = drops.find((drop) => drop.store === grab.over);
   const region = regionOf(grab.ref) ?? 0;
   return (
     <>
       {drops.map((drop) => {
-        const box = rowOf(layout, drop.store);
+        const box = storeRowRect(layout, drop.store);
         if (box === null) return null;
         const isOver = drop === over;
         const possible = drop.impossible === '';
@@ -69,12 +76,12 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
   );
 }
 
-function wordsOf(drop: Drop): string {
+function wordsOf(drop: DropTarget): string {
   return drop.impossible === '' ? drop.offers.map((offer) => offer.words).join(' · ') : drop.impossible;
 }
 
 function Stroke({ grab, frame, layout }: Of<'stroke'>) {
-  const ends = endsOf(layout, grab.from, grab.at);
+  const ends = strokeEndZones(layout, grab.from, grab.at);
   return (
     <>
       <svg aria-hidden="true" className="absolute inset-0 size-full">
@@ -101,15 +108,15 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
         ))}
       </svg>
       <output className="absolute" style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}>
-        <CutWords frame={frame} link={linkOf(ends)} />
+        <CutWords frame={frame} link={linkBetweenZones(ends)} />
       </output>
     </>
   );
 }
 
 function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
-  const offers = useMemo(() => (link === null ? [] : cutsOf(frame, link)), [frame, link]);
-  const cut = useJudged(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
+  const offers = useMemo(() => (link === null ? [] : cutLinkOffers(frame, link)), [frame, link]);
+  const cut = useCheckedOffers(offers)?.find(({ words }) => words === offers[0]?.words) ?? offers[0];
   if (cut === undefined) return <Words text={say.drag.strokeHint} />;
   return <Words text={cut.impossible === '' ? cut.words : offerWords(cut)} />;
 }
@@ -117,12 +124,12 @@ function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.bands.find((band) => band.zone.id === grab.zone);
   const name = zoneInSentence(frame, grab.zone);
-  const pulled = pullOf(grab.pulled);
+  const pulled = zoneDragAction(grab.pulled);
   const offers = useMemo(
-    () => (pulled === null ? [] : offersTo(frame, refTo.zone(grab.zone), pulled)),
+    () => (pulled === null ? [] : readyOffersOfKind(frame, refTo.zone(grab.zone), pulled)),
     [frame, grab.zone, pulled],
   );
-  const offer = useJudged(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
+  const offer = useCheckedOffers(offers)?.find(({ action }) => action.do === pulled) ?? offers[0];
   if (zone === undefined) return null;
   const possible = offer !== undefined && offer.impossible === '';
   return (

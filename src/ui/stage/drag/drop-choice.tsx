@@ -1,11 +1,11 @@
 import { OfferItems } from '../../actions/offer-items.tsx';
-import type { Drop } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drops.ts';
 import type { Point } from '../../base/geometry.ts';
 import { centre } from '../../base/geometry.ts';
 import { say } from '../../strings/index.ts';
 import { Menu } from '../../widgets/menu.tsx';
 import type { StageLayout } from '../layout.ts';
-import { rowOf } from './grab.ts';
+import { storeRowRect } from './grab.ts';
 
 /** The menu that asks which action is meant, when a drop on a store could mean several. */
 export function DropChoice({
@@ -13,11 +13,11 @@ export function DropChoice({
   layout,
   onClose,
 }: {
-  drop: Drop;
+  drop: DropTarget;
   layout: StageLayout;
   onClose: () => void;
 }) {
-  const box = rowOf(layout, drop.store);
+  const box = storeRowRect(layout, drop.store);
   const point: Point = box === null ? { x: 0, y: 0 } : centre(box);
   return (
     <Menu

@@ -1,37 +1,37 @@
 import type { EntityRef } from '../../../model/inspection.ts';
 import { refTo } from '../../base/refs.ts';
-import { dropsFor } from '../../offers/drops.ts';
-import type { Drop } from '../../offers/drops.ts';
+import { dropTargetsFor } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
-import { cutsOf, offersTo } from '../../offers/offers.ts';
-import { actAlone } from '../../state/act-alone.ts';
+import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
+import { applyClick } from '../../state/act-alone.ts';
 import type { Page } from '../../state/page.ts';
 import type { Point } from '../../base/geometry.ts';
-import { isExamining } from '../../state/tools.ts';
+import { isInDetailMode } from '../../state/tools.ts';
 import type { StageLayout } from '../layout.ts';
-import type { Grab } from './grab.ts';
-import { endsOf, linkOf, pullOf, storeAt } from './grab.ts';
+import type { DragState } from './grab.ts';
+import { strokeEndZones, linkBetweenZones, zoneDragAction, storeAt } from './grab.ts';
 import { say } from '../../strings/index.ts';
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** Returns the handlers that begin, move and end a drag on the stage. `choose` asks the user which of several actions is meant. */
-export function grabsOn(
+export function dragHandlers(
   { store, controller }: Page,
   layout: StageLayout,
-  hold: (grab: Grab | null) => void,
-  choose: (drop: Drop) => void,
+  hold: (grab: DragState | null) => void,
+  choose: (drop: DropTarget) => void,
 ) {
-  const drops = (ref: EntityRef): readonly Drop[] => {
+  const drops = (ref: EntityRef): readonly DropTarget[] => {
     const { frame } = store.getState();
-    return frame === null ? [] : dropsFor(frame, ref);
+    return frame === null ? [] : dropTargetsFor(frame, ref);
   };
-  const begin = (ref: EntityRef | null, at: Point): Grab | null => {
+  const begin = (ref: EntityRef | null, at: Point): DragState | null => {
     if (ref === null) return { what: 'stroke', from: at, at };
     if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
     return drops(ref).length > 0 ? { what: 'replica', ref, at, over: null } : null;
   };
-  const move = (grab: Grab, at: Point, from: Point): Grab => {
+  const move = (grab: DragState, at: Point, from: Point): DragState => {
     switch (grab.what) {
       case 'replica':
         return { ...grab, at, over: storeAt(layout, at) };
@@ -42,9 +42,9 @@ export function grabsOn(
     }
   };
   const carryOut = (offers: readonly ReadyOffer[]) => {
-    for (const { action } of offers) void actAlone(controller, action);
+    for (const { action } of offers) void applyClick(controller, action);
   };
-  const letGo = (grab: Grab) => {
+  const letGo = (grab: DragState) => {
     hold(null);
     const { frame } = store.getState();
     if (frame === null) return;
@@ -59,26 +59,26 @@ export function grabsOn(
         return;
       }
       case 'stroke': {
-        const link = linkOf(endsOf(layout, grab.from, grab.at));
-        if (link !== null) carryOut(cutsOf(frame, link));
+        const link = linkBetweenZones(strokeEndZones(layout, grab.from, grab.at));
+        if (link !== null) carryOut(cutLinkOffers(frame, link));
         return;
       }
       case 'zone': {
-        const pulled = pullOf(grab.pulled);
-        if (pulled !== null) carryOut(offersTo(frame, refTo.zone(grab.zone), pulled));
+        const pulled = zoneDragAction(grab.pulled);
+        if (pulled !== null) carryOut(readyOffersOfKind(frame, refTo.zone(grab.zone), pulled));
       }
     }
   };
   const pickUp = (event: KeyboardEvent): boolean => {
     const ref = event.target instanceof Element ? event.target.getAttribute('data-ref') : null;
     // With the dock closed, P is the shortcut that opens the dock, and picks nothing up.
-    if (event.code !== 'KeyP' || ref === null || !isExamining(store.getState())) return false;
+    if (event.code !== 'KeyP' || ref === null || !isInDetailMode(store.getState())) return false;
     const first = drops(ref)[0];
     if (first === undefined) return false;
     hold({ what: 'replica', ref, at: null, over: first.store });
     return true;
   };
-  const carry = (grab: Grab, event: KeyboardEvent, cancel: () => void): boolean => {
+  const carry = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
     const by = STEPS[event.key];
     if (event.key === 'Escape' || event.key === 'Tab') cancel();
     else if (event.key === 'Enter' || event.key === ' ') letGo(grab);

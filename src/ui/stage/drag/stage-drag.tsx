@@ -2,14 +2,14 @@ import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import type { EntityRef } from '../../../model/inspection.ts';
 import type { Point } from '../../base/geometry.ts';
-import type { Drop } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drops.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { refUnder, useListeners } from '../../widgets/listeners.ts';
+import { entityRefOfEvent, useListeners } from '../../widgets/listeners.ts';
 import type { StageLayout } from '../layout.ts';
 import { DragOverlay } from './drag-overlay.tsx';
 import { DropChoice } from './drop-choice.tsx';
-import type { Grab } from './grab.ts';
-import { grabsOn } from './grabs.ts';
+import type { DragState } from './grab.ts';
+import { dragHandlers } from './grabs.ts';
 
 /** The pointer must move this many pixels before a press counts as a drag. */
 const DRAG_MIN_PX = 5;
@@ -26,14 +26,14 @@ interface Press {
  */
 export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | null>; layout: StageLayout }) {
   const page = usePage();
-  const [grab, hold] = useState<Grab | null>(null);
+  const [grab, hold] = useState<DragState | null>(null);
   const frame = useUi((state) => (grab === null ? null : state.shown));
   /** The drop of a replica that could mean several actions, while the user chooses one. */
-  const [drop, setDrop] = useState<Drop | null>(null);
-  const { begin, move, letGo, pickUp, carry } = grabsOn(page, layout, hold, setDrop);
+  const [drop, setDrop] = useState<DropTarget | null>(null);
+  const { begin, move, letGo, pickUp, carry } = dragHandlers(page, layout, hold, setDrop);
   const press = useRef<Press | null>(null);
   /** The current pointer drag, in a ref because the next pointer event needs it before React has rendered. */
-  const dragged = useRef<Grab | null>(null);
+  const dragged = useRef<DragState | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = scene.current?.getBoundingClientRect();
@@ -52,7 +52,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       // A touch on a zone's background scrolls the page, and starts no stroke.
       const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
       if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
-        press.current = { at: pointOf(event), ref: refUnder(event), pointer: event.pointerId };
+        press.current = { at: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
     },
     pointermove: (event) => {
       const held = press.current;

@@ -19,4 +19,4 @@ export const bugsEn = {
   noRule,
 };
 
-export type BugWords = typeof bugsEn;
+export type BugStrings = typeof bugsEn;

@@ -1,4 +1,4 @@
-import type { Area } from '../terms.ts';
+import type { GlossaryArea } from '../terms.ts';
 
 /** English strings for the explanatory panels and dialogs: the rules, what is modelled, and the keyboard shortcuts and symbols. */
 export const explain = {
@@ -66,7 +66,7 @@ export const explain = {
       cdc: 'Capturing changes in TiKV',
       ticdc: 'Captures and the downstream cluster',
       run: 'Runs and checks',
-    } satisfies Record<Area, string>,
+    } satisfies Record<GlossaryArea, string>,
   },
   help: {
     title: 'The picture and the keys',

@@ -1,4 +1,4 @@
-import type { FormWords } from '../form-words.ts';
+import type { FormStrings } from '../form-words.ts';
 
 const region = 'Region';
 const store = 'Store';
@@ -23,7 +23,7 @@ const checksum = ['Verify checksums', 'no'] as const;
 const stream = ['Streaming cluster', 'all'] as const;
 const link = { from: 'From', to: 'To', ways: 'Direction' };
 
-export const formEn: FormWords = {
+export const formEn: FormStrings = {
   kinds: {
     splitRegion: ['Split a Region', { region, key: ['At key', 'its middle'] }],
     mergeRegion: ['Merge Regions', { region, target: ['Into', 'the next Region'] }],

@@ -1,5 +1,5 @@
-import { size } from '../../../dump/words/figures.ts';
-import { count, longSpan, sentenceCase, tenths } from '../format.ts';
+import { formatMib } from '../../../dump/words/figures.ts';
+import { count, formatLongDuration, sentenceCase, secondsWithTenths } from '../format.ts';
 import { marked } from '../marked.ts';
 
 const some = (amount: number, noun: string) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
@@ -33,13 +33,13 @@ export const imported = {
       after(
         cause,
         ', but ',
-        `every Region works again. Up to ${count(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${tenths(us)} of the run.`,
+        `every Region works again. Up to ${count(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
       ),
 
     emptying: (who: string, many: number, percent: number, replicas: number) =>
       marked`[[|${sentenceCase(who)} ${are(many)} leaving]]: PD has ${percent === 0 ? `${some(replicas, 'replica')} to move` : `moved over ${percent} % of ${some(replicas, 'replica')}`}.`,
     emptied: (who: string, many: number, replicas: number, us: number) =>
-      marked`[[|${sentenceCase(who)} ${are(many)} empty]] at ${tenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
+      marked`[[|${sentenceCase(who)} ${are(many)} empty]] at ${secondsWithTenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
     notEmptied: (who: string, left: number, all: number) =>
       marked`The run ends with [[|${count(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
     stalledEmptying: (who: string, left: number) =>
@@ -49,7 +49,7 @@ export const imported = {
     clock: (speedup: number) =>
       speedup === 1
         ? 'The run’s clock is your clock.'
-        : `One second here is ${longSpan(speedup * 1_000_000)} on your clock.`,
+        : `One second here is ${formatLongDuration(speedup * 1_000_000)} on your clock.`,
     moving: (percent: number, replicas: number, onlyRemoves: boolean) => {
       if (replicas === 0) return 'The plan moves no replica.';
       return percent === 0
@@ -61,12 +61,12 @@ export const imported = {
     kept: (who: string, many: number) =>
       marked`[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
     done: (us: number, work: readonly string[], isAsPlanned: boolean) =>
-      `${isAsPlanned ? marked`[[|Done after ${longSpan(us)}]]` : `PD stopped after ${longSpan(us)}`} on your clock: ${list(work)}.`,
+      `${isAsPlanned ? marked`[[|Done after ${formatLongDuration(us)}]]` : `PD stopped after ${formatLongDuration(us)}`} on your clock: ${list(work)}.`,
     restarted: (stores: number) => `restarted ${some(stores, 'store')}`,
     dropped: (replicas: number) => `removed ${some(replicas, 'replica')}`,
     moved: (replicas: number, bytes: number, across: number) => {
-      const part = across === bytes ? 'all' : size(across / MIB);
-      return `moved ${some(replicas, 'replica')} (${size(bytes / MIB)}), ${across === 0 ? 'none' : part} of them between zones`;
+      const part = across === bytes ? 'all' : formatMib(across / MIB);
+      return `moved ${some(replicas, 'replica')} (${formatMib(bytes / MIB)}), ${across === 0 ? 'none' : part} of them between zones`;
     },
     nothingDone: 'PD found nothing to move.',
     planHad: (planned: number) => `The plan had ${count(planned)}.`,
@@ -75,6 +75,6 @@ export const imported = {
       marked`[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
     waits: 'PD is waiting.',
     unfinished: (us: number, done: number, planned: number, isRestart: boolean) =>
-      marked`[[|Not done]] when the run ends, after ${longSpan(us)} on your clock and ${steps(done, planned, isRestart)}.`,
+      marked`[[|Not done]] when the run ends, after ${formatLongDuration(us)} on your clock and ${steps(done, planned, isRestart)}.`,
   },
 } as const;

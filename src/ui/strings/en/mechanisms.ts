@@ -1,6 +1,6 @@
-import { grouped } from '../../../model/words/amounts.ts';
+import { formatCount } from '../../../model/words/amounts.ts';
 
-const rows = (count: number) => `${grouped(count)} ${count === 1 ? 'row' : 'rows'}`;
+const rows = (count: number) => `${formatCount(count)} ${count === 1 ? 'row' : 'rows'}`;
 
 /** English strings for the course's paths through the designs, and for the pictures of their mechanisms. */
 export const mechanisms = {
@@ -44,7 +44,7 @@ export const mechanisms = {
       `This span’s sorter holds ${rows(depth)}. Its watermark is at ${watermark}.`,
     wait: (count: number): string => (count === 1 ? 'row waits' : 'rows wait'),
     rows,
-    newer: (count: number) => `+ ${grouped(count)} newer`,
+    newer: (count: number) => `+ ${formatCount(count)} newer`,
     newerUp: 'newer ↑',
     watermark: 'Watermark',
     complete: 'complete below',
@@ -115,6 +115,6 @@ export const mechanisms = {
       split: 'inherited in the split',
       merge: 'taken in the merge',
     },
-    holding: (holding: number, keys: number) => `${grouped(holding)} of ${grouped(keys)} hold v + 1`,
+    holding: (holding: number, keys: number) => `${formatCount(holding)} of ${formatCount(keys)} hold v + 1`,
   },
 } as const;

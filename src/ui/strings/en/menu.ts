@@ -37,4 +37,4 @@ export const menu = {
   },
 };
 
-export type MenuWords = typeof menu;
+export type MenuStrings = typeof menu;

@@ -139,4 +139,4 @@ export const messagesEn = {
   },
 };
 
-export type MessageWords = typeof messagesEn;
+export type MessageStrings = typeof messagesEn;

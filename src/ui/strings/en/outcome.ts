@@ -1,4 +1,4 @@
-import { span, spelled } from '../../../model/words/amounts.ts';
+import { formatRoundedMs, spellCount } from '../../../model/words/amounts.ts';
 import { bytes, count, sentenceCase } from '../format.ts';
 
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
@@ -31,20 +31,21 @@ export const outcome = {
       judged === 0 ? 'No check has judged anything yet.' : `${checks(judged)} judged this run, and held.`,
     violated: (title: string) => `Violated: ${title}.`,
     unnoticed: 'No client or target noticed.',
-    withoutService: (ms: number, ofMs: number) => `Time without service: ${span(ms)} of ${span(ofMs)}.`,
+    withoutService: (ms: number, ofMs: number) =>
+      `Time without service: ${formatRoundedMs(ms)} of ${formatRoundedMs(ofMs)}.`,
     noDelivery: 'No changefeed or view is running.',
     allJudged: 'Nothing was left out.',
     troubles: {
       broken: 'A guarantee was broken earlier.',
-      clientStopped: (sinceMs: number) => `A client has been stopped since ${span(sinceMs)}.`,
+      clientStopped: (sinceMs: number) => `A client has been stopped since ${formatRoundedMs(sinceMs)}.`,
       stalled: (sinceMs: number, isAll: boolean) =>
-        `${isAll ? 'Writes' : 'Some writes'} have had no service since ${span(sinceMs)}.`,
+        `${isAll ? 'Writes' : 'Some writes'} have had no service since ${formatRoundedMs(sinceMs)}.`,
       locked: (key: string, sinceMs: number) =>
-        `A write has waited for the lock on “${key}” since ${span(sinceMs)}.`,
+        `A write has waited for the lock on “${key}” since ${formatRoundedMs(sinceMs)}.`,
       failed: (writes: number) =>
         `In the whole run, ${writes === 1 ? 'one write has' : `${count(writes)} writes have`} failed or timed out.`,
       readers: (first: string, readers: number, sinceMs: number, hasFailed: boolean) =>
-        `${readers === 1 ? `Reader “${first}” has had no answer` : `${sentenceCase(spelled(readers))} readers get no answer, the first`} since ${span(sinceMs)}${hasFailed ? ', and reads have failed' : ''}.`,
+        `${readers === 1 ? `Reader “${first}” has had no answer` : `${sentenceCase(spellCount(readers))} readers get no answer, the first`} since ${formatRoundedMs(sinceMs)}${hasFailed ? ', and reads have failed' : ''}.`,
       changefeedBehind: (id: string) => `Changefeed ${id} has fallen behind.`,
       changefeedFailed: (id: string) => `Changefeed ${id} has failed.`,
       views: (views: number) =>
@@ -57,13 +58,16 @@ export const outcome = {
     lockWait: 'a wait for a lock',
   },
   difference: {
-    withoutService: (ms: number, otherMs: number) => `${span(ms)} without service, not ${span(otherMs)}`,
+    withoutService: (ms: number, otherMs: number) =>
+      `${formatRoundedMs(ms)} without service, not ${formatRoundedMs(otherMs)}`,
     failedWrites: (failed: number, other: number) =>
       `${count(failed)} ${failed === 1 ? 'write fails' : 'writes fail'}, not ${count(other)}`,
-    latency: (ms: number, otherMs: number) => `writes take ${span(ms)} on average, not ${span(otherMs)}`,
-    usualLatency: (ms: number, otherMs: number) => `writes usually take ${span(ms)}, not ${span(otherMs)}`,
+    latency: (ms: number, otherMs: number) =>
+      `writes take ${formatRoundedMs(ms)} on average, not ${formatRoundedMs(otherMs)}`,
+    usualLatency: (ms: number, otherMs: number) =>
+      `writes usually take ${formatRoundedMs(ms)}, not ${formatRoundedMs(otherMs)}`,
     lag: (id: string, ms: number, otherMs: number) =>
-      `${id} is up to ${span(ms)} behind, not ${span(otherMs)}`,
+      `${id} is up to ${formatRoundedMs(ms)} behind, not ${formatRoundedMs(otherMs)}`,
     lost: (lost: number, other: number) =>
       `${count(lost)} acknowledged ${lost === 1 ? 'change is' : 'changes are'} lost, not ${count(other)}`,
     violation: (check: string, many: number, other: number) => {

@@ -1,6 +1,6 @@
 import type { PublishedId, PublishedRow } from '../../../scenario/published/rows.ts';
 
-export type RowWords = Pick<PublishedRow, 'title' | 'published' | 'differs'>;
+export type PublishedRowText = Pick<PublishedRow, 'title' | 'published' | 'differs'>;
 
 export const published = {
   published: {
@@ -9,6 +9,6 @@ export const published = {
       'Results that people have published of real clusters, and the same experiments here, on production timers and three seeds. No constant was tuned to fit them.',
     real: 'Published',
     here: 'Here',
-    cell: (_id: PublishedId, _field: keyof RowWords, english: string): string => english,
+    cell: (_id: PublishedId, _field: keyof PublishedRowText, english: string): string => english,
   },
 } as const;

@@ -1,4 +1,4 @@
-import { brief, decimal, seconds } from '../format.ts';
+import { briefDuration, decimal, seconds } from '../format.ts';
 
 export const reads = {
   reads: {
@@ -45,7 +45,7 @@ export const reads = {
       asksPd: 'asks PD for a timestamp',
       asksRoute: 'asks PD for the Region',
       readIndex: 'read index',
-      safeUpTo: (us: number) => `safe up to ${brief(us)} ago`,
+      safeUpTo: (us: number) => `safe up to ${briefDuration(us)} ago`,
       notReady: 'DataIsNotReady',
       tooOld: 'below the GC safe point',
       locked: 'meets a lock',

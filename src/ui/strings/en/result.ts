@@ -1,5 +1,5 @@
-import { spelled } from '../../../model/words/amounts.ts';
-import { brief, count as grouped, sentenceCase, tenths } from '../format.ts';
+import { spellCount } from '../../../model/words/amounts.ts';
+import { briefDuration, count as grouped, sentenceCase, secondsWithTenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
   `${count} ${word}${String(count) === '1' ? '' : 's'}`;
@@ -11,13 +11,13 @@ type Range = readonly [least: number, most: number];
 const between = ([least, most]: Range, word: string) =>
   least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
 
-const merges = (count: number) => `${spelled(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
+const merges = (count: number) => `${spellCount(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
 
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** The most leaders that a story's result names. If there are more, it gives only their number. */
-export const LEADERS_MAX = 4;
+export const NAMED_LEADERS_MAX = 4;
 
 interface Win {
   readonly store: number;
@@ -71,24 +71,24 @@ export const result = {
     placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }: Placement) =>
       `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${between(replicas, 'replica')} and ${between(leaders, 'leader')}` : ''}.`,
     lagPeak: (worstUs: number, recoveredInUs: number | null) =>
-      `The lag reached ${tenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${tenths(recoveredInUs)}`}.`,
+      `The lag reached ${secondsWithTenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${secondsWithTenths(recoveredInUs)}`}.`,
     log: (stores: number, entry: number) =>
       `${stores === 1 ? 'the only running replica knows' : `${every(stores)} running replicas know`} that the log is committed up to entry ${entry}`,
     lagWithoutPeak: (worstUs: number, usualUs: number) =>
-      `The lag was ${tenths(worstUs)} at most${tenths(usualUs) === tenths(worstUs) ? '' : `, with a median of ${tenths(usualUs)}`}.`,
+      `The lag was ${secondsWithTenths(worstUs)} at most${secondsWithTenths(usualUs) === secondsWithTenths(worstUs) ? '' : `, with a median of ${secondsWithTenths(usualUs)}`}.`,
     read: (key: string, value: string | null, isNewest: boolean) =>
       `The last read of key ${key} returned ${value === null ? 'nothing' : `“${value}”`}${isNewest ? ', the newest acknowledged value' : ''}.`,
     merges: (committed: number, rolledBack: number) =>
       sentenceCase(
         committed === 0
           ? `${merges(rolledBack)} rolled back, and none committed.`
-          : `${merges(committed)} committed, and ${rolledBack === 0 ? 'none' : spelled(rolledBack)} rolled back.`,
+          : `${merges(committed)} committed, and ${rolledBack === 0 ? 'none' : spellCount(rolledBack)} rolled back.`,
       ),
     leaders: (region: number, wins: readonly Win[], failed: number) => {
       const led = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
       const only = `Region ${region} had only one leader, ${led}`;
-      const several = `Region ${region} ${wins.length > LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${led}`}`;
-      const unwon = `; ${spelled(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
+      const several = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${led}`}`;
+      const unwon = `; ${spellCount(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
       return `${wins.length === 1 ? only : several}${failed === 0 ? '' : unwon}.`;
     },
     lock: (taken: number, shared: number) =>
@@ -96,15 +96,15 @@ export const result = {
     batch: (key: string, values: readonly string[], read: string | null) =>
       `One batch wrote ${values.map((value) => `“${value}”`).join(', then ')} to key ${key}, and a read returned ${read === null ? 'nothing' : `“${read}”`}.`,
     readers: (readers: readonly { readonly id: string; readonly medianUs: number }[]) =>
-      `The median read took ${listed(readers.map(({ id, medianUs }) => `${brief(medianUs)} for “${id}”`))}.`,
+      `The median read took ${listed(readers.map(({ id, medianUs }) => `${briefDuration(medianUs)} for “${id}”`))}.`,
     alerts: (fired: readonly { readonly alert: string; readonly at: number }[], rules: number) =>
       fired.length === 0
         ? `None of the ${rules} alert rules fired.`
-        : `Of ${rules} alert rules, ${spelled(fired.length)} fired: ${listed(fired.map(({ alert, at }) => `${alert} at ${tenths(at)}`))}.`,
+        : `Of ${rules} alert rules, ${spellCount(fired.length)} fired: ${listed(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
     joins: (joins: readonly { readonly policy: string; readonly epochs: readonly number[] }[]) =>
       `The join read ${listed(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
     pdLeaders: (members: readonly string[]) =>
-      members.length > LEADERS_MAX
+      members.length > NAMED_LEADERS_MAX
         ? `PD elected a leader ${members.length} times.`
         : `PD was led by ${members.join(', then ')}.`,
   },

@@ -1,4 +1,4 @@
-import { brief, count as grouped, tenths } from '../format.ts';
+import { briefDuration, count as grouped, secondsWithTenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
 const MESSAGES: Readonly<Record<string, string>> = {
@@ -69,8 +69,8 @@ export const stage = {
     checkpointMeans: 'all copied below it',
     sinks: 'Each dot is a write. It sinks as it ages.',
     hereNow: 'it is here now',
-    stuck: (us: number) => `stuck, ${tenths(us)} old`,
-    lagReached: (us: number) => `the lag reached ${tenths(us)}`,
+    stuck: (us: number) => `stuck, ${secondsWithTenths(us)} old`,
+    lagReached: (us: number) => `the lag reached ${secondsWithTenths(us)}`,
     owner: 'owner',
     range: (from: string, to: string) => {
       if (from === '−∞') return to === '+∞' ? 'all keys' : `up to ${to}`;
@@ -88,9 +88,9 @@ export const stage = {
     changefeeds: 'Changefeeds',
     secondCluster: 'Downstream',
     firstCluster: 'Upstream',
-    behind: (us: number) => `${tenths(us)} behind`,
+    behind: (us: number) => `${secondsWithTenths(us)} behind`,
     rawKvAdds: (cachedUs: number, safeUs: number) =>
-      `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
+      `: RawKV adds ${secondsWithTenths(cachedUs)} of cached timestamps and a safe interval of ${secondsWithTenths(safeUs)}`,
     behindMeans: ': it has every write up to the checkpoint',
     wrongKeys: (keys: number) =>
       `, and ${keys} ${keys === 1 ? 'key is' : 'keys are'} wrong below the checkpoint`,
@@ -102,8 +102,8 @@ export const stage = {
     startingMeans: ': the changefeed has no checkpoint yet',
     finished: 'finished',
     noChangefeed: 'no changefeed',
-    lost: (us: number) => `${brief(us)} lost`,
-    missing: (us: number) => `lacks ${brief(us)}`,
+    lost: (us: number) => `${briefDuration(us)} lost`,
+    missing: (us: number) => `lacks ${briefDuration(us)}`,
     noTimestamps: 'no ts left',
     lostMeans: (lost: number, torn: number) =>
       `: ${lost} transaction${lost === 1 ? '' : 's'} missing${torn === 0 ? '' : `, ${torn} incomplete`}`,
@@ -123,8 +123,8 @@ export const stage = {
     failed: 'failed',
     now: 'now',
     noWrites: 'no writes',
-    testWrite: (action: string, us: number) => `${action}, test write: ${brief(us)}`,
-    thisWrite: (us: number) => `this write: ${brief(us)}`,
+    testWrite: (action: string, us: number) => `${action}, test write: ${briefDuration(us)}`,
+    thisWrite: (us: number) => `this write: ${briefDuration(us)}`,
     of: (changefeed: string, cause: string) => `${changefeed}: ${cause}`,
     explainSlowest: 'Explain the slowest write',
     explainLag: 'Explain the worst lag',
@@ -134,10 +134,10 @@ export const stage = {
     },
     timeline: 'Timeline',
     described: (moment: string, medianUs: number | null) =>
-      medianUs === null ? moment : `${moment}; median write latency ${brief(medianUs)}`,
+      medianUs === null ? moment : `${moment}; median write latency ${briefDuration(medianUs)}`,
   },
   table: {
-    first: (us: number) => `In the first ${tenths(us)}`,
+    first: (us: number) => `In the first ${secondsWithTenths(us)}`,
     heads: (isMine: boolean, clicks: number) =>
       isMine ? `Since your ${clicks === 1 ? 'click' : `${clicks} clicks`}` : 'Since it happened',
     with: 'with',
@@ -208,7 +208,7 @@ export const stage = {
     },
     why: {
       ended: 'run has ended',
-      backAt: (us: number) => `at ${tenths(us)}`,
+      backAt: (us: number) => `at ${secondsWithTenths(us)}`,
       noRegion: 'no Region',
       noLeader: (id: number) => `${id} has no leader`,
       noPd: 'PD has no leader',
@@ -239,11 +239,13 @@ export const stage = {
     },
     wentBack: {
       disaster: (us: number) =>
-        `The cluster was lost, so the run went back to ${tenths(us)}, before the disaster.`,
-      recovery: (us: number) => `The run went back to ${tenths(us)}, before the first recovery.`,
-      ended: (us: number) => `The run had ended, so it went back to ${tenths(us)}, after the disaster.`,
-      violation: (us: number) => `A violation had stopped the run, so it went back to ${tenths(us)}.`,
-      limit: (us: number) => `The run had reached its limit, so it went back to ${tenths(us)}.`,
+        `The cluster was lost, so the run went back to ${secondsWithTenths(us)}, before the disaster.`,
+      recovery: (us: number) => `The run went back to ${secondsWithTenths(us)}, before the first recovery.`,
+      ended: (us: number) =>
+        `The run had ended, so it went back to ${secondsWithTenths(us)}, after the disaster.`,
+      violation: (us: number) =>
+        `A violation had stopped the run, so it went back to ${secondsWithTenths(us)}.`,
+      limit: (us: number) => `The run had reached its limit, so it went back to ${secondsWithTenths(us)}.`,
     },
     cannot: (verb: string, why: string) => `${verb} is not possible now: ${why}.`,
     more: 'More',

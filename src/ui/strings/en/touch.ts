@@ -1,6 +1,6 @@
 import type { RaftMessageContent } from '../../../model/journal.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { brief, shortTs } from '../format.ts';
+import { briefDuration, shortTs } from '../format.ts';
 import { marked } from '../marked.ts';
 
 const entriesOf = ({ index, entries }: RaftMessageContent) =>
@@ -46,7 +46,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
 };
 
 /** English strings for a message that the user has selected, the user's own write, and an added store. */
-export const touch = {
+export const interactions = {
   arrow: {
     name: (label: string, from: string, to: string) => `${NOUNS[label] ?? label} from ${from} to ${to}`,
     content: (label: string, message: RaftMessageContent) =>
@@ -57,14 +57,15 @@ export const touch = {
     drop: 'Drop',
     delay: (time: string) => `Delay ${time}`,
     dropped: (name: string) => `dropped the ${name}`,
-    delayed: (name: string, us: number) => `delayed the ${name} by ${brief(us)}`,
+    delayed: (name: string, us: number) => `delayed the ${name} by ${briefDuration(us)}`,
     open: 'Nothing has made up for it yet.',
     ends: {
-      arrived: (_by: string, us: number) => `It arrived after ${brief(us)}.`,
-      resent: (by: string, us: number) => `After ${brief(us)}, ${by} had sent its entries again.`,
-      superseded: (_by: string, us: number) => `The next message made up for it after ${brief(us)}.`,
+      arrived: (_by: string, us: number) => `It arrived after ${briefDuration(us)}.`,
+      resent: (by: string, us: number) => `After ${briefDuration(us)}, ${by} had sent its entries again.`,
+      superseded: (_by: string, us: number) => `The next message made up for it after ${briefDuration(us)}.`,
       won: (by: string, _us: number) => `The other votes were enough for ${by}.`,
-      elected: (by: string, us: number) => `It took another election, which ${by} won after ${brief(us)}.`,
+      elected: (by: string, us: number) =>
+        `It took another election, which ${by} won after ${briefDuration(us)}.`,
     },
     steps: {
       dropped: 'dropped',
@@ -79,13 +80,13 @@ export const touch = {
   },
   ownWrite: {
     answered: (ts: Ts) => `The answer: ok, at ts ${shortTs(ts)}.`,
-    copied: (us: number) => `It was copied after ${brief(us)}.`,
+    copied: (us: number) => `It was copied after ${briefDuration(us)}.`,
     stampedAgain: 'stamped again',
     waits: (cause: string) => `it waits: ${cause}`,
     failed: 'it fails',
   },
   slowStore: {
-    tooMild: (limitUs: number) => `PD ignores a slow disk until its writes take ${brief(limitUs)}.`,
+    tooMild: (limitUs: number) => `PD ignores a slow disk until its writes take ${briefDuration(limitUs)}.`,
     change: 'Change the delay…',
     isOff: 'PD moves no leader away, since evict-slow-store is off.',
     switchOn: 'Switch it on',

@@ -1,7 +1,7 @@
-import { flatWords, pointWords } from '../../../model/words/point.ts';
+import { flatCurveWords, pointWords } from '../../../model/words/point.ts';
 
 /** One metric compared between two lines of a trade-off chart. `other` is '' if only one line has a value. */
-export interface Contrast {
+export interface MetricComparison {
   readonly name: string;
   readonly own: string;
   readonly other: string;
@@ -11,16 +11,16 @@ export interface Contrast {
   readonly sign: number;
 }
 
-const against = ({ own, other }: Contrast) =>
+const against = ({ own, other }: MetricComparison) =>
   own === other ? `${own} either way` : `${own} against ${other}`;
 
 const dial = (
   setting: string,
   opening: (value: string) => string,
-  says: (opened: string, upper: Contrast, lower: Contrast) => string,
+  says: (opened: string, upper: MetricComparison, lower: MetricComparison) => string,
 ) => ({ setting, opening, says });
 
-function clause({ name, own, other, ownLine, otherLine, sign }: Contrast): string {
+function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison): string {
   const subject = `the ${name.charAt(0).toLowerCase()}${name.slice(1)} is`;
   const on = (line: string) => (/^(with|by)/.test(line) ? line : `(${line})`);
   if (other === '') return `${subject} ${own}${ownLine && ` ${on(ownLine)}`}`;
@@ -40,7 +40,7 @@ export const tradeOff = {
     by: 'by',
     hint: (seed: number) =>
       `Each dot is a whole run on seed ${seed}, and the ringed one is on the stage. Drag the slider, or click a dot.`,
-    flat: flatWords,
+    flat: flatCurveWords,
     onLine: (figure: string, line: string) => (line === '' ? figure : `${figure} (${line})`),
     showFigure: 'Show it',
     showMedian: 'Show the median',
@@ -55,7 +55,7 @@ export const tradeOff = {
     bound: (name: string, amount: string): string => `${name}: ${amount}.`,
     badAt: (values: readonly string[], ending: string) =>
       `At ${values.join(', ')}, a run ${ending}. Click its mark to see why.`,
-    says: (opening: string, figures: readonly Contrast[]) =>
+    says: (opening: string, figures: readonly MetricComparison[]) =>
       `${opening}, ${figures.map(clause).join('; ') || 'neither figure was measured'}.`,
     endings: {
       broken: 'failed a check',

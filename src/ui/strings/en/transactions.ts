@@ -1,4 +1,4 @@
-import { brief, bytes, count } from '../format.ts';
+import { briefDuration, bytes, count } from '../format.ts';
 import { marked } from '../marked.ts';
 
 const counted = (n: number, what: string) => `${count(n)} ${what}${n === 1 ? '' : 's'}`;
@@ -32,7 +32,7 @@ export const transactions = {
       begins: 'begins',
       reads: 'reads',
       locks: 'locks',
-      idle: (us: number) => `open for ${brief(us)}, idle`,
+      idle: (us: number) => `open for ${briefDuration(us)}, idle`,
       waits: (row: string) => `waits for ${row}`,
       deadlock: 'deadlock, fails',
       commits: 'commits',
@@ -65,7 +65,7 @@ export const transactions = {
     },
     tide: {
       cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
-      heldFor: (us: number) => `held for ${brief(us)}`,
+      heldFor: (us: number) => `held for ${briefDuration(us)}`,
       by: (locks: number, owner: string) => `by ${counted(locks, 'prewritten lock')} of ${owner}`,
       byShort: (owner: string) => `by ${owner}`,
       passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
@@ -132,16 +132,16 @@ export const transactions = {
           ? ['pessimistic lock: only writers of this row wait', 'pessimistic lock', 'lock']
           : ['pessimistic locks: only writers of these rows wait', 'pessimistic locks', 'locks'],
       waits: (owner: string, us: number) => [
-        `waits for ${owner}, ${brief(us)}`,
-        `waits ${brief(us)}`,
+        `waits for ${owner}, ${briefDuration(us)}`,
+        `waits ${briefDuration(us)}`,
         'waits',
       ],
       holds: (us: number) => [
-        `prewritten: holds the tide, ${brief(us)}`,
-        `holds the tide, ${brief(us)}`,
-        brief(us),
+        `prewritten: holds the tide, ${briefDuration(us)}`,
+        `holds the tide, ${briefDuration(us)}`,
+        briefDuration(us),
       ],
-      delivery: (us: number) => [`to the sink, ${brief(us)}`, 'to the sink', 'sink'],
+      delivery: (us: number) => [`to the sink, ${briefDuration(us)}`, 'to the sink', 'sink'],
       ahead: ['commit', 'tide', 'sink'],
       lost: 'lock lost',
     },
@@ -166,11 +166,12 @@ export const transactions = {
       failed: 'failed',
     },
     answered: {
-      locked: (us: number, rows: number) => `It had its ${rows === 1 ? 'lock' : 'locks'} after ${brief(us)}.`,
+      locked: (us: number, rows: number) =>
+        `It had its ${rows === 1 ? 'lock' : 'locks'} after ${briefDuration(us)}.`,
       committed: (us: number, protocol: string | null) =>
-        `It committed after ${brief(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
-      rolledBack: (us: number) => `That took ${brief(us)}.`,
-      failed: (us: number, error: string) => `It failed after ${brief(us)}: ${error}.`,
+        `It committed after ${briefDuration(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
+      rolledBack: (us: number) => `That took ${briefDuration(us)}.`,
+      failed: (us: number, error: string) => `It failed after ${briefDuration(us)}: ${error}.`,
     },
     fate: {
       split: (n: number) => `${inMemory(n)} went to the new Region.`,
@@ -181,18 +182,18 @@ export const transactions = {
     },
     result: {
       delivered: (txn: string, tookUs: number, laterUs: number) =>
-        `“${txn}” committed in ${brief(tookUs)}, and MySQL had it ${brief(laterUs)} later.`,
+        `“${txn}” committed in ${briefDuration(tookUs)}, and MySQL had it ${briefDuration(laterUs)} later.`,
       held: (txn: string, rows: number, openUs: number, heldUs: number) =>
-        `“${txn}”, of ${counted(rows, 'row')}, was open for ${brief(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${brief(heldUs)}`}.`,
+        `“${txn}”, of ${counted(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
       victim: (txn: string, us: number) =>
-        `“${txn}” closed the cycle, and was rolled back within ${brief(us)}.`,
-      survivor: (txn: string, us: number) => `“${txn}” waited ${brief(us)}, and committed.`,
+        `“${txn}” closed the cycle, and was rolled back within ${briefDuration(us)}.`,
+      survivor: (txn: string, us: number) => `“${txn}” waited ${briefDuration(us)}, and committed.`,
       kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
-        `“${txn}” kept ${kept} of its ${counted(locks, 'lock')}, and ${counted(waiters, 'transaction')} waited at least ${brief(us)} for them.`,
+        `“${txn}” kept ${kept} of its ${counted(locks, 'lock')}, and ${counted(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
       lost: (txn: string, locks: number, error: string | null) =>
         `“${txn}” lost ${counted(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
       pieces: (database: string, rows: number, pieces: number, us: number) =>
-        `${database} got the ${counted(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${brief(us)}`}.`,
+        `${database} got the ${counted(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
     },
   },
 };

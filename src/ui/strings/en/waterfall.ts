@@ -79,4 +79,4 @@ export const waterfall = {
   },
 };
 
-export type WaterfallWords = typeof waterfall;
+export type WaterfallStrings = typeof waterfall;

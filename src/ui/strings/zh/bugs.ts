@@ -1,6 +1,6 @@
-import type { BugWords } from '../en/bugs.ts';
+import type { BugStrings } from '../en/bugs.ts';
 
-export const bugsZh: BugWords = {
+export const bugsZh: BugStrings = {
   basedOn: '源自',
   next: '下一个缺陷',
   playFixed: '播放修复后的运行',

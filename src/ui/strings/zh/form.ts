@@ -1,4 +1,4 @@
-import type { FormWords } from '../form-words.ts';
+import type { FormStrings } from '../form-words.ts';
 
 const region = 'Region';
 const store = 'Store';
@@ -23,7 +23,7 @@ const checksum = ['校验 checksum', '否'] as const;
 const stream = ['流计算集群', '全部'] as const;
 const link = { from: '从', to: '到', ways: '方向' };
 
-export const formZh: FormWords = {
+export const formZh: FormStrings = {
   kinds: {
     splitRegion: ['分裂 Region', { region, key: ['分裂点 key', '从中间分裂'] }],
     mergeRegion: ['合并 Region', { region, target: ['并入', '下一个 Region'] }],

@@ -1,6 +1,6 @@
 import { isStoryId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
-import type { Catalogues } from '../index.ts';
+import type { Translations } from '../index.ts';
 import { bugsZh } from './bugs.ts';
 import { CHECKS_ZH } from './checks.ts';
 import { KEYWORDS_ZH } from './keywords.ts';
@@ -16,7 +16,7 @@ import { messagesZh } from './messages.ts';
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
 
-export const cataloguesZh: Catalogues = {
+export const translationsZh: Translations = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
   fork: forkZh,

@@ -1,6 +1,6 @@
-import type { MenuWords } from '../en/menu.ts';
+import type { MenuStrings } from '../en/menu.ts';
 
-export const menuZh: MenuWords = {
+export const menuZh: MenuStrings = {
   changefeed: (id) => `changefeed ${id}`,
   moveReplica: (store) => `副本从 ${store} 迁到`,
   moveSpan: (capture) => `迁移 span 到 ${capture}`,

@@ -1,6 +1,6 @@
-import type { MessageWords } from '../en/messages.ts';
+import type { MessageStrings } from '../en/messages.ts';
 
-export const messagesZh: MessageWords = {
+export const messagesZh: MessageStrings = {
   labels: {
     MsgApp: '追加：{}',
     MsgBroadcast: '转发：{}',

@@ -1,8 +1,8 @@
-import type { WaterfallWords } from '../en/waterfall.ts';
+import type { WaterfallStrings } from '../en/waterfall.ts';
 
 const OPS = { put: '写入', delete: '删除', cas: '比较并交换', txn: '事务' };
 
-export const waterfallZh: WaterfallWords = {
+export const waterfallZh: WaterfallStrings = {
   missing: '这次运行中还没有这次写入：它发生在之后，或者某个操作改变了运行。',
   subject: (op, key) => (key === null ? `这次${OPS[op]}` : `对${key}的${OPS[op]}`),
   took: {

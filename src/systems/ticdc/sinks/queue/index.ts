@@ -1,9 +1,9 @@
 import { canalJson } from '../../../../formats/canal-json.ts';
 import {
-  openBatches,
-  openMessage,
-  openRaw,
-  openRow,
+  batchOpenEvents,
+  encodeOpenMessage,
+  encodeOpenRaw,
+  encodeOpenRow,
   RECORD_OVERHEAD,
 } from '../../../../formats/open-protocol.ts';
 import { partitionOf, rawPartitionOf } from '../../../../formats/partition.ts';
@@ -132,10 +132,10 @@ export class QueueSink extends ServerSink {
       );
     const events = all.map(({ row, change }) => ({
       row,
-      ...(change === null ? openRaw(row) : openRow(change)),
+      ...(change === null ? encodeOpenRaw(row) : encodeOpenRow(change)),
     }));
-    return openBatches(events, batchMax, messageBytesMax).map((part) => ({
-      ...openMessage(part),
+    return batchOpenEvents(events, batchMax, messageBytesMax).map((part) => ({
+      ...encodeOpenMessage(part),
       changes: changesOf(part),
       watermark: TS_ZERO,
     }));

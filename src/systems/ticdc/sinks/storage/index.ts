@@ -7,7 +7,7 @@ import {
   dataFile,
   dataFolder,
   INDEX_FILE,
-  numberOfFile,
+  dataFileNumber,
   schemaFile,
 } from '../../../../formats/storage-paths.ts';
 import type { StorageTarget } from '../../../../model/sink-uri.ts';
@@ -155,7 +155,7 @@ export class StorageSink extends ServerSink {
       case 'look-schema':
         return body === null ? [{ do: 'put', path: job.path, body: job.body, changes: [] }] : [];
       case 'look-index': {
-        const number = numberOfFile(body ?? '');
+        const number = dataFileNumber(body ?? '');
         if (number > 0) return [{ do: 'look-newest', folder: job.folder, number }];
         this.numbers.set(job.folder, 0);
         return [];

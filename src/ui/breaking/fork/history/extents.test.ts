@@ -1,29 +1,33 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { ms } from '../../../../model/fork-testing.ts';
-import { NAMES_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import { barOf, historyWith, markOf } from '../../testing.ts';
-import { extentsOf, LEAD_IN_PX, pack, widthOf, type Extent } from './extents.ts';
-import type { ToldBar, ToldHistory, ToldMark } from './tell-history.ts';
+import { extentsOf, LEAD_IN_PX, packRows, labelWidth, type Extent } from './extents.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './tell-history.ts';
 
 /** Three columns of 200 px. Each step is 20 px into its column. */
-const WIDTH = NAMES_PX + LEAD_IN_PX + 600;
-const [X1, X2, X3] = [0, 200, 400].map((x) => NAMES_PX + LEAD_IN_PX + x + 20) as [number, number, number];
+const WIDTH = LANE_NAMES_PX + LEAD_IN_PX + 600;
+const [X1, X2, X3] = [0, 200, 400].map((x) => LANE_NAMES_PX + LEAD_IN_PX + x + 20) as [
+  number,
+  number,
+  number,
+];
 const SHORT = 'four';
 const LONG = 'a label that is wider than one column';
 
-const extents = (more: Partial<ToldHistory>) => extentsOf(historyWith(more), WIDTH);
-const barExtent = (bar: ToldBar, ...marks: ToldMark[]) =>
+const extents = (more: Partial<LabelledHistory>) => extentsOf(historyWith(more), WIDTH);
+const barExtent = (bar: LabelledBar, ...marks: LabelledMark[]) =>
   must(extents({ bars: [bar], marks }).barExtents[0], 'a bar');
 const span = (left: number, label: string) => [
   expect.closeTo(left) as number,
-  expect.closeTo(left + widthOf(label)) as number,
+  expect.closeTo(left + labelWidth(label)) as number,
 ];
 
 test('the steps share the width equally, and the axis ends short of the edge', () => {
   const { steps, xOf } = extents({});
   expect(steps).toEqual([X1, X2, X3]);
-  expect([xOf(0), xOf(ms(9000))]).toEqual([NAMES_PX, WIDTH - 24]);
+  expect([xOf(0), xOf(ms(9000))]).toEqual([LANE_NAMES_PX, WIDTH - 24]);
 });
 
 describe('a bar', () => {
@@ -61,24 +65,24 @@ describe('a bar', () => {
 
   test('has its label before it at the right edge', () => {
     const { text, reach } = barExtent(barOf('store-1', 300, null, { label: LONG }), markOf(2, { bar: 0 }));
-    expect(text).toEqual(span(X3 - 17 - widthOf(LONG), LONG));
+    expect(text).toEqual(span(X3 - 17 - labelWidth(LONG), LONG));
     expect(reach[0]).toBeCloseTo(text[0] - 4);
   });
 });
 
 describe('a mark', () => {
-  const markExtent = (mark: ToldMark) => must(extents({ marks: [mark] }).markExtents[0], 'a mark');
+  const markExtent = (mark: LabelledMark) => must(extents({ marks: [mark] }).markExtents[0], 'a mark');
 
   test('is a dot without a label, and otherwise a pill that begins with the dot', () => {
     expect(markExtent(markOf(0))).toMatchObject({ shape: [X1 - 10, X1 + 10], reach: [X1 - 13, X1 + 13] });
     expect(markExtent(markOf(0, { label: SHORT }))).toMatchObject({
-      shape: [X1 - 10, X1 + 24 + widthOf(SHORT)],
+      shape: [X1 - 10, X1 + 24 + labelWidth(SHORT)],
       text: span(X1 + 15, SHORT),
     });
   });
 
   test('ends with its dot where the pill would cross the right edge', () => {
-    const left = X3 - 24 - widthOf(LONG);
+    const left = X3 - 24 - labelWidth(LONG);
     expect(markExtent(markOf(2, { label: LONG }))).toMatchObject({
       shape: [left, X3 + 10],
       text: span(left + 9, LONG),
@@ -86,7 +90,7 @@ describe('a mark', () => {
     expect(markExtent(markOf(2, { label: 'x'.repeat(22) })).shape[0]).toBe(X3 - 10);
   });
 
-  test.each<[string, ToldBar, Partial<ToldMark>, number | null]>([
+  test.each<[string, LabelledBar, Partial<LabelledMark>, number | null]>([
     ['sits on a bar of its lane', barOf('store-2', 100, 300), {}, 0],
     ['sits on the bar that it ends', barOf('store-2', 100, 200), {}, 0],
     ['sits on a bar whose label is after it', barOf('store-2', 199, 201, { label: LONG }), {}, 0],
@@ -116,7 +120,7 @@ describe('rows', () => {
   function packed(...spans: (readonly [number, number])[]) {
     const all = spans.map((shape): Extent => ({ shape, text: shape, reach: shape }));
     const rows = new Map<Extent, number>();
-    return { count: pack(rows, all), rows: all.map((each) => rows.get(each)) };
+    return { count: packRows(rows, all), rows: all.map((each) => rows.get(each)) };
   }
 
   test('are filled from the top, wherever there is room', () => {

@@ -1,6 +1,6 @@
 import { textWidth } from '../../../base/text-width.ts';
-import { NAMES_PX } from '../../../lanes/drawing.ts';
-import type { ToldHistory, ToldMark } from './tell-history.ts';
+import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import type { LabelledHistory, LabelledMark } from './tell-history.ts';
 import { timeColumns } from './time-columns.ts';
 
 /** The width reserved for bars that began before the first step. */
@@ -10,7 +10,7 @@ const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
 /** A bar that has not ended extends this far past the violation. */
-export const OPEN_PX = 16;
+export const OPEN_BAR_PX = 16;
 export const FONT = { px: 12.5, weight: 600 };
 
 /** The horizontal ranges of a bar or a mark, in pixels: its shape, its label, and all the room that it takes. */
@@ -20,25 +20,25 @@ export interface Extent {
   readonly reach: readonly [number, number];
 }
 
-export const widthOf = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
+export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
 
 /** Computes the horizontal positions of a history's steps, bars and marks. */
-export function extentsOf(told: ToldHistory, width: number) {
-  const columnPx = (width - NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
-  const steps = told.moments.map((_, i) => NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
-  const xOf = timeColumns(told, NAMES_PX, steps, width - OPEN_PX - 8);
-  const dotX = ({ card, at }: ToldMark) => steps[card ?? -1] ?? xOf(at);
+export function extentsOf(told: LabelledHistory, width: number) {
+  const columnPx = (width - LANE_NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
+  const steps = told.moments.map((_, i) => LANE_NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
+  const xOf = timeColumns(told, LANE_NAMES_PX, steps, width - OPEN_BAR_PX - 8);
+  const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
   const barExtents = told.bars.map((bar, i) => {
     const own = told.marks.filter((mark) => mark.bar === i);
     const x0 = steps[own.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
     const x1 =
       bar.to === null
-        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_PX
+        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_BAR_PX
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
-    return barExtent([x0, x1], own.map(dotX), widthOf(bar.label), width);
+    return barExtent([x0, x1], own.map(dotX), labelWidth(bar.label), width);
   });
   // A dot without a label needs no row of its own if a bar of its lane has room for it.
-  const hostOf = (mark: ToldMark) => {
+  const hostOf = (mark: LabelledMark) => {
     const x = dotX(mark);
     const hasRoom = ({ shape, text }: Extent) =>
       shape[0] < x && x <= shape[1] && (x + DOT_PX < text[0] || x - DOT_PX > text[1]);
@@ -48,11 +48,11 @@ export function extentsOf(told: ToldHistory, width: number) {
     return mark.bar ?? (mark.label === '' && host >= 0 ? host : null);
   };
   const hosted = told.marks.map((mark) => ({ ...mark, bar: hostOf(mark) }));
-  const markExtents = told.marks.map((mark) => markExtent(dotX(mark), widthOf(mark.label), width));
+  const markExtents = told.marks.map((mark) => markExtent(dotX(mark), labelWidth(mark.label), width));
   const savedExtents = told.saved.map((mark) =>
     markExtent(
       Math.max(dotX(mark), steps[told.moments.findIndex(({ isStep }) => isStep)] ?? 0),
-      widthOf(mark.label),
+      labelWidth(mark.label),
       width,
     ),
   );
@@ -94,7 +94,7 @@ function markExtent(x: number, w: number, width: number): Extent {
 }
 
 /** Assigns each extent the first row that has room for it, and returns the number of rows. */
-export function pack(rows: Map<Extent, number>, extents: readonly Extent[]): number {
+export function packRows(rows: Map<Extent, number>, extents: readonly Extent[]): number {
   const placed: Extent[] = [];
   for (const extent of extents) {
     const clashing = placed.filter(({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1]);

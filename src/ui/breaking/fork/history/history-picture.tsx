@@ -1,18 +1,26 @@
 import { useMemo, useRef } from 'react';
 import type { Drawing } from '../../../lanes/drawing.ts';
-import { attributesOf, Lanes } from '../../../lanes/lanes.tsx';
+import { rectAttributes, Lanes } from '../../../lanes/lanes.tsx';
 import { useSize } from '../../../widgets/layer.tsx';
 import { DOT_PX, FONT } from './extents.ts';
 import { layoutHistory } from './layout.ts';
 import type { HistoryLayout } from './layout.ts';
-import { words } from '../tell-fork.ts';
-import type { ToldHistory } from './tell-history.ts';
+import { forkStrings } from '../tell-fork.ts';
+import type { LabelledHistory } from './tell-history.ts';
 
 /** The minimum height of a lane, which lets the picture be measured before it is laid out. */
 const LANE_PX = 32;
 
 /** Draws a history: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps appear. */
-export function HistoryPicture({ told, shown, scale }: { told: ToldHistory; shown: number; scale: number }) {
+export function HistoryPicture({
+  told,
+  shown,
+  scale,
+}: {
+  told: LabelledHistory;
+  shown: number;
+  scale: number;
+}) {
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);
   const [w, h] = [size.w / scale, size.h / scale];
@@ -23,7 +31,10 @@ export function HistoryPicture({ told, shown, scale }: { told: ToldHistory; show
   );
   const name = told.lanes
     .map(({ id, name: lane }) =>
-      words().onLane(lane, told.bars.flatMap((bar) => (bar.lane === id ? bar.label : [])).join(words().and)),
+      forkStrings().onLane(
+        lane,
+        told.bars.flatMap((bar) => (bar.lane === id ? bar.label : [])).join(forkStrings().and),
+      ),
     )
     .join(' ');
   return (
@@ -44,7 +55,7 @@ export function HistoryPicture({ told, shown, scale }: { told: ToldHistory; show
   );
 }
 
-function Race({ told, layout, shown }: { told: ToldHistory; layout: HistoryLayout; shown: number }) {
+function Race({ told, layout, shown }: { told: LabelledHistory; layout: HistoryLayout; shown: number }) {
   const { lanes, steps, bars, marks, flights, overlaps } = layout;
   const isWhole = shown >= steps.length;
   const saved = isWhole ? layout.saved : null;
@@ -72,9 +83,9 @@ function Race({ told, layout, shown }: { told: ToldHistory; layout: HistoryLayou
     <Lanes drawing={drawing} edge={isWhole ? Infinity : (steps[shown - 1] ?? 0) + DOT_PX + 4}>
       {saved !== null && (
         <g className="lanes-saved">
-          <rect {...attributesOf(saved.box)} rx={9} />
+          <rect {...rectAttributes(saved.box)} rx={9} />
           <text x={10} y={saved.box.y + saved.box.h / 2}>
-            {words().history.withRule}
+            {forkStrings().history.withRule}
           </text>
         </g>
       )}

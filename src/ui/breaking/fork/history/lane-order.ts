@@ -1,10 +1,15 @@
-import type { ToldHistory } from './tell-history.ts';
+import type { LabelledHistory } from './tell-history.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 
 /** Orders a history's lanes from clients to targets, unless another order makes the arrows and overlaps shorter. */
-export function orderedLanes({ lanes, flights, overlaps: clashes, bars }: ToldHistory): ToldHistory['lanes'] {
-  type Lanes = ToldHistory['lanes'];
+export function orderedLanes({
+  lanes,
+  flights,
+  overlaps: clashes,
+  bars,
+}: LabelledHistory): LabelledHistory['lanes'] {
+  type Lanes = LabelledHistory['lanes'];
   const rankOf = (id: string) => USUAL_ORDER.findIndex((start) => id.startsWith(start)) >>> 0;
   const usual = lanes.toSorted((a, b) => rankOf(a.id) - rankOf(b.id) || (a.id < b.id ? -1 : 1));
   const ties = [

@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { messageOf, ms } from '../../../../model/fork-testing.ts';
 import { centre, overlaps as intersect, type Rect } from '../../../base/geometry.ts';
-import { NAMES_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import { barOf, historyWith, markOf } from '../../testing.ts';
-import { widthOf } from './extents.ts';
+import { labelWidth } from './extents.ts';
 import { layoutHistory } from './layout.ts';
-import type { ToldHistory } from './tell-history.ts';
+import type { LabelledHistory } from './tell-history.ts';
 
 const WIDTH = 768;
 const LONG = 'a label that is wider than one column';
-const laidOut = (more: Partial<ToldHistory>, room = 200) => layoutHistory(historyWith(more), WIDTH, room);
+const laidOut = (more: Partial<LabelledHistory>, room = 200) => layoutHistory(historyWith(more), WIDTH, room);
 const nth = <T>(all: readonly T[], i = 0) => must(all[i], `element ${i}`);
 const bottomOf = ({ y, h }: Rect) => y + h;
 
@@ -139,7 +139,7 @@ describe('an arrow', () => {
       expect(text?.box).toEqual({
         x: (from.x + to.x) / 2 + 6,
         y: (from.y + to.y) / 2 + side - 7,
-        w: widthOf('late'),
+        w: labelWidth('late'),
         h: 14,
       });
     }
@@ -149,7 +149,7 @@ describe('an arrow', () => {
     const late = flight('store-1>store-2', 100, 300, 'late');
     const { from, to, text } = nth(laidOut({ flights: [late, late] }).flights, 1);
     expect(text?.box).toMatchObject({
-      x: (from.x + to.x) / 2 - 6 - widthOf('late'),
+      x: (from.x + to.x) / 2 - 6 - labelWidth('late'),
       y: (from.y + to.y) / 2 + 2,
     });
     const boxes = laidOut({ bars: RIVALS, flights: Array.from({ length: 20 }, () => late) }).flights.flatMap(
@@ -161,7 +161,7 @@ describe('an arrow', () => {
 
   test('has its label inside the picture', () => {
     const box = nth(laidOut({ flights: [flight('store-1>store-2', 300, 1300, LONG)] }).flights).text?.box;
-    expect(box?.x).toBe(WIDTH - 4 - widthOf(LONG));
+    expect(box?.x).toBe(WIDTH - 4 - labelWidth(LONG));
   });
 });
 
@@ -175,7 +175,7 @@ describe('an overlap', () => {
   });
 
   test('has its label in the gap between the lanes, at the first place that no arrow crosses', () => {
-    const w = widthOf('two leaders');
+    const w = labelWidth('two leaders');
     /** Each time gives an arrow straight down. The shade is 200 px wide. */
     const placed = (...times: number[]) => {
       const flights = times.map((time) => flight('store-1>store-2', time, time));
@@ -196,6 +196,6 @@ describe('an overlap', () => {
 
   test('never has its label among the names of the lanes', () => {
     const { overlaps } = laidOut({ bars: RIVALS, overlaps: overlapUntil(300, 'x'.repeat(90)) });
-    expect(nth(overlaps).text?.box.x).toBeGreaterThanOrEqual(NAMES_PX);
+    expect(nth(overlaps).text?.box.x).toBeGreaterThanOrEqual(LANE_NAMES_PX);
   });
 });

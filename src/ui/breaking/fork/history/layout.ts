@@ -1,13 +1,13 @@
 import { rowsOf } from './rows.ts';
 import type { Rows } from './rows.ts';
-import type { ToldHistory } from './tell-history.ts';
-import { tiesOf } from './ties.ts';
-import type { Ties } from './ties.ts';
+import type { LabelledHistory } from './tell-history.ts';
+import { connectorsOf } from './ties.ts';
+import type { Connectors } from './ties.ts';
 
-export type HistoryLayout = Rows & Ties;
+export type HistoryLayout = Rows & Connectors;
 
 /** Lays out a history so that no label covers another. */
-export function layoutHistory(told: ToldHistory, width: number, room: number): HistoryLayout {
+export function layoutHistory(told: LabelledHistory, width: number, room: number): HistoryLayout {
   const rows = rowsOf(told, width, room);
-  return { ...rows, ...tiesOf(told, rows, width) };
+  return { ...rows, ...connectorsOf(told, rows, width) };
 }

@@ -2,11 +2,11 @@ import type { ProcessId } from '../../../../model/ids.ts';
 import { clamp, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
 import type { Label } from '../../../lanes/drawing.ts';
-import { DOT_PX, extentsOf, pack } from './extents.ts';
+import { DOT_PX, extentsOf, packRows } from './extents.ts';
 import type { Extent } from './extents.ts';
 import { orderedLanes } from './lane-order.ts';
-import type { ToldBar, ToldHistory, ToldMark } from './tell-history.ts';
-import type { XOf } from './time-columns.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './tell-history.ts';
+import type { TimeToX } from './time-columns.ts';
 
 const ROW_PX = { least: 21, most: 36 };
 const LANE_GAP_PX = 4;
@@ -16,33 +16,37 @@ const WORDS_PX = 10;
 /** The laid-out lanes of a history, with its bars and marks. */
 export interface Rows {
   readonly height: number;
-  readonly xOf: XOf;
+  readonly xOf: TimeToX;
   readonly steps: readonly number[];
   readonly lanes: readonly { readonly id: ProcessId; readonly name: string; readonly box: Rect }[];
   /** The y coordinate of the middle of each gap between lanes that is wide enough for a label. */
   readonly gaps: readonly number[];
-  readonly bars: readonly (ToldBar & {
+  readonly bars: readonly (LabelledBar & {
     readonly box: Rect;
     readonly text: Label;
     readonly isInside: boolean;
   })[];
-  readonly marks: readonly (ToldMark & { readonly dot: Point; readonly box: Rect; readonly text: Label })[];
+  readonly marks: readonly (LabelledMark & {
+    readonly dot: Point;
+    readonly box: Rect;
+    readonly text: Label;
+  })[];
   /** The green strip that shows what differs with the rule on; null if no difference can be drawn. */
   readonly saved: { readonly box: Rect; readonly marks: Rows['marks'] } | null;
 }
 
 /** Lays out the lanes, giving each as many rows as keep its labels apart. The lanes fill the height `room`, and exceed it if they must. */
-export function rowsOf(told: ToldHistory, width: number, room: number): Rows {
+export function rowsOf(told: LabelledHistory, width: number, room: number): Rows {
   const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = extentsOf(told, width);
   const lanes = orderedLanes(told);
   const rows = new Map<Extent, number>();
   const counts = lanes.map(({ id }) =>
-    pack(rows, [
+    packRows(rows, [
       ...barExtents.filter((_, i) => told.bars[i]?.lane === id),
       ...markExtents.filter((_, i) => hosted[i]?.lane === id && hosted[i].bar === null),
     ]),
   );
-  const savedRows = savedExtents.length === 0 ? 0 : pack(rows, savedExtents);
+  const savedRows = savedExtents.length === 0 ? 0 : packRows(rows, savedExtents);
   const total = counts.reduce((sum, count) => sum + count, savedRows);
   // An overlap's label goes in a wider gap, below the upper of its two lanes.
   const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === told.bars[bar]?.lane);
@@ -83,7 +87,7 @@ export function rowsOf(told: ToldHistory, width: number, room: number): Rows {
       isInside: extent.text[0] >= extent.shape[0] && extent.text[1] <= extent.shape[1],
     };
   });
-  const placeMark = (mark: ToldMark, extent: Extent | undefined, top: number) => {
+  const placeMark = (mark: LabelledMark, extent: Extent | undefined, top: number) => {
     if (extent === undefined) return [];
     const placed = place(extent, mark.label, top, rows.get(barExtents[mark.bar ?? -1] ?? extent));
     const x = extent.text[0] > extent.shape[0] + DOT_PX ? extent.shape[0] + DOT_PX : extent.shape[1] - DOT_PX;

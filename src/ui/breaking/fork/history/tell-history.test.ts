@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { eventOf, messageOf, ms, traceOf } from '../../../../model/fork-testing.ts';
-import type { Bar, Difference, History, MarkEvent, StateId } from '../../../../model/history.ts';
+import type { StateBar, RuleDifference, RaceHistory, MarkEvent, StateId } from '../../../../model/history.ts';
 import { bothWith, forkWith } from '../../testing.ts';
-import { tellFork } from '../tell-fork.ts';
-import { tellHistory } from './tell-history.ts';
+import { describeFork } from '../tell-fork.ts';
+import { labelHistory } from './tell-history.ts';
 
 /** The violation is at 1000 ms. */
-function told(trace: string, more: Partial<History> = {}) {
+function told(trace: string, more: Partial<RaceHistory> = {}) {
   const fork = forkWith(traceOf(trace).cards);
   const history = { lanes: [], bars: [], flights: [], overlaps: [], differences: [], key: 'a', ...more };
-  return tellHistory(fork, history, tellFork(forkWith([]), bothWith()).names);
+  return labelHistory(fork, history, describeFork(forkWith([]), bothWith()).names);
 }
 
 const bar = (state: StateId, lane: string, from: number, to: number | null, event = 'any') =>
-  ({ state, lane, from: ms(from), to: to && ms(to), event: eventOf(event) }) as Bar;
+  ({ state, lane, from: ms(from), to: to && ms(to), event: eventOf(event) }) as StateBar;
 
 const ELECTED = 'raft.role-changed region=1 role=leader term=2';
 const LEADS = bar('leads', 'store-1', 100, 300, ELECTED);
@@ -24,7 +24,7 @@ const CUTS = [
 ];
 
 test('faults of one lane that begin and end together share a bar, and nothing else does', () => {
-  const [first] = CUTS as [Bar, Bar];
+  const [first] = CUTS as [StateBar, StateBar];
   const others = [
     { ...first, lane: 'store-2' },
     { ...first, from: 0 },
@@ -40,7 +40,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
 });
 
 describe('a card', () => {
-  const markFor = (card: string, bars: readonly Bar[]) => {
+  const markFor = (card: string, bars: readonly StateBar[]) => {
     const [mark] = told(card, { bars: [...CUTS, ...bars] }).marks;
     return [mark?.label, mark?.bar];
   };
@@ -97,7 +97,7 @@ test('only a slow message has a label, which names it as exactly as is known', (
   ]);
 });
 
-test.each<[string, Bar[]]>([
+test.each<[string, StateBar[]]>([
   [
     'two leaders for the keys of Region 1',
     [bar('merged', 'store-2', 0, null, 'any region=5 source=1'), LEADS],
@@ -115,7 +115,7 @@ test.each<[string, Bar[]]>([
   expect(overlaps).toMatchObject([{ label, bars: [1, 2] }]);
 });
 
-test.each<[Difference, look: string, at: number, label: string]>([
+test.each<[RuleDifference, look: string, at: number, label: string]>([
   [
     { is: 'event', lane: 'store-2', at: ms(250), event: eventOf('raw.refused') as MarkEvent },
     'saved',

@@ -1,25 +1,25 @@
 import { samePlain } from '../../../../base/same.ts';
 import { isSlow } from '../../../../model/fork.ts';
-import type { Card, CardKind, Fork } from '../../../../model/fork.ts';
+import type { EventCard, CardKind, Fork } from '../../../../model/fork.ts';
 import type {
-  Bar,
-  Difference,
-  Flight,
-  History,
+  StateBar,
+  RuleDifference,
+  HistoryMessage,
+  RaceHistory,
   MarkEvent,
   Overlap,
   StateId,
 } from '../../../../model/history.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
-import { brief } from '../../../strings/format.ts';
-import type { BarNames, Names } from '../../../strings/fork-words.ts';
-import { finished, laneName, words } from '../tell-fork.ts';
+import { briefDuration } from '../../../strings/format.ts';
+import type { BarFormatters, ForkFormatters } from '../../../strings/fork-words.ts';
+import { toDisplayText, laneName, forkStrings } from '../tell-fork.ts';
 
 /** The style of a bar. `owed` is for something that should have happened by now. */
-export type Look = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
+export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
-const LOOKS: Readonly<Record<StateId, Look>> = {
+const LOOKS: Readonly<Record<StateId, BarStyle>> = {
   ...{ leads: 'role', 'leads-pd': 'role', owner: 'role', replicates: 'role' },
   ...{ asks: 'halfway', splitting: 'halfway', merging: 'halfway', merged: 'halfway', scans: 'halfway' },
   ...{
@@ -50,17 +50,17 @@ const ENDED_BY: { readonly [Kind in CardKind]?: StateId } = {
   'raft.snapshot-applied': 'snapshot',
 };
 
-export interface ToldBar {
+export interface LabelledBar {
   readonly lane: ProcessId;
   readonly from: SimTime;
   readonly to: SimTime | null;
-  readonly look: Look;
+  readonly look: BarStyle;
   readonly label: string;
-  /** The indexes in `History.bars` that this bar stands for. Faults that begin and end together share a bar. */
+  /** The indexes in `RaceHistory.bars` that this bar stands for. Faults that begin and end together share a bar. */
   readonly places: readonly number[];
 }
 
-export interface ToldMark {
+export interface LabelledMark {
   readonly lane: ProcessId;
   readonly at: SimTime;
   /** The index of the mark's card; null for a mark of the run with the rule. */
@@ -72,32 +72,35 @@ export interface ToldMark {
   readonly bar: number | null;
 }
 
-export interface ToldHistory {
+export interface LabelledHistory {
   readonly lanes: readonly { readonly id: ProcessId; readonly name: string }[];
-  readonly moments: readonly Pick<Card, 'at' | 'process' | 'isStep'>[];
+  readonly moments: readonly Pick<EventCard, 'at' | 'process' | 'isStep'>[];
   readonly end: SimTime;
-  readonly bars: readonly ToldBar[];
-  readonly marks: readonly ToldMark[];
-  readonly flights: readonly (Flight & { readonly label: string })[];
+  readonly bars: readonly LabelledBar[];
+  readonly marks: readonly LabelledMark[];
+  readonly flights: readonly (HistoryMessage & { readonly label: string })[];
   readonly overlaps: readonly (Overlap & { readonly label: string })[];
   /** The marks that show what differs with the rule on. */
-  readonly saved: readonly ToldMark[];
+  readonly saved: readonly LabelledMark[];
 }
 
 /** If the violation is reported this soon after the last card, that card is drawn as the violation. */
 const AT_ONCE_US = 100_000;
 
 /** Returns a history with all its labels in the page's language, ready for layout. */
-export function tellHistory(fork: Fork, history: History, names: Names): ToldHistory {
+export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormatters): LabelledHistory {
   const { cards, origin } = fork;
   const markOf = (event: MarkEvent | undefined) => {
     const tell =
-      event && (words().history.marks[event.kind] as ((own: MarkEvent, n: Names) => string) | undefined);
-    return event === undefined || tell === undefined ? '' : finished(tell(event, names));
+      event &&
+      (forkStrings().history.marks[event.kind] as
+        | ((own: MarkEvent, n: ForkFormatters) => string)
+        | undefined);
+    return event === undefined || tell === undefined ? '' : toDisplayText(tell(event, names));
   };
-  const labels = history.bars.map((bar) => finished(labelOf(bar, history, names)));
+  const labels = history.bars.map((bar) => toDisplayText(labelOf(bar, history, names)));
   const bars = joined(history.bars, labels);
-  const marks = cards.flatMap(({ at, process, events, isStep }, card): ToldMark => {
+  const marks = cards.flatMap(({ at, process, events, isStep }, card): LabelledMark => {
     const own = history.bars.findIndex(
       (bar) => bar.lane === process && bar.from === at && events.some((event) => samePlain(event, bar.event)),
     );
@@ -115,19 +118,21 @@ export function tellHistory(fork: Fork, history: History, names: Names): ToldHis
     const look = isHarm ? 'harm' : 'event';
     return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
   });
-  const tellDifference = (each: Difference): Pick<ToldMark, 'lane' | 'at' | 'look' | 'label'> | undefined => {
+  const tellDifference = (
+    each: RuleDifference,
+  ): Pick<LabelledMark, 'lane' | 'at' | 'look' | 'label'> | undefined => {
     if (each.is === 'event') return { ...each, look: 'saved', label: markOf(each.event) };
     if (each.is === 'no-event' || each.is === 'no-answer') {
       const { process: lane = '', at = 0, events = [] } = cards[each.card] ?? {};
       return each.is === 'no-event'
         ? { lane, at, look: 'absent', label: markOf(events[0]) }
-        : { lane, at, look: 'saved', label: words().history.noAnswer };
+        : { lane, at, look: 'saved', label: forkStrings().history.noAnswer };
     }
     const bar = history.bars[each.bar];
     if (bar === undefined) return undefined;
     if (each.is === 'no-bar')
       return { lane: bar.lane, at: bar.from, look: 'absent', label: labels[each.bar] ?? '' };
-    return { lane: bar.lane, at: each.at, look: 'saved', label: words().history.ends[bar.state] ?? '' };
+    return { lane: bar.lane, at: each.at, look: 'saved', label: forkStrings().history.ends[bar.state] ?? '' };
   };
   return {
     lanes: history.lanes.map((id) => ({ id, name: laneName(id) })),
@@ -142,7 +147,7 @@ export function tellHistory(fork: Fork, history: History, names: Names): ToldHis
         number,
         number,
       ],
-      label: finished(overlapLabel(overlap, history, names)),
+      label: toDisplayText(overlapLabel(overlap, history, names)),
     })),
     saved: history.differences.flatMap((each) => {
       const mark = tellDifference(each);
@@ -153,30 +158,33 @@ export function tellHistory(fork: Fork, history: History, names: Names): ToldHis
         look: mark.look,
         card: null,
         bar: null,
-        label: words().onLane(laneName(mark.lane), mark.label),
+        label: forkStrings().onLane(laneName(mark.lane), mark.label),
       };
     }),
   };
 }
 
-function labelOf(bar: Bar, { key }: History, names: Names): string {
-  const own: BarNames = {
+function labelOf(bar: StateBar, { key }: RaceHistory, names: ForkFormatters): string {
+  const own: BarFormatters = {
     ...names,
     who: bar.lane,
     harmedKey: key,
     subscriber: bar.subscriber ?? '',
     otherEnd: ([, from, to]) => (from === bar.lane ? to : from).replace('az:', ''),
   };
-  return (words().history.bars[bar.state] as (event: Bar['event'], n: BarNames) => string)(bar.event, own);
+  return (forkStrings().history.bars[bar.state] as (event: StateBar['event'], n: BarFormatters) => string)(
+    bar.event,
+    own,
+  );
 }
 
-function joined(bars: readonly Bar[], labels: readonly string[]): ToldBar[] {
-  const isTwin = (a: Bar, b: Bar) =>
+function joined(bars: readonly StateBar[], labels: readonly string[]): LabelledBar[] {
+  const isTwin = (a: StateBar, b: StateBar) =>
     a === b ||
     (a.state === 'fault' && b.state === 'fault' && a.lane === b.lane && a.from === b.from && a.to === b.to);
   return bars.flatMap((bar, i) => {
     const places = bars.flatMap((each, j) => (isTwin(each, bar) ? j : []));
-    const label = [...new Set(places.map((place) => labels[place]))].join(words().and);
+    const label = [...new Set(places.map((place) => labels[place]))].join(forkStrings().and);
     return places[0] === i
       ? { lane: bar.lane, from: bar.from, to: bar.to, look: LOOKS[bar.state], label, places }
       : [];
@@ -184,17 +192,17 @@ function joined(bars: readonly Bar[], labels: readonly string[]): ToldBar[] {
 }
 
 /** Returns a message's label. Only a slow message has one, since a quick one is drawn just to show its sender. */
-function flightLabel(flight: Flight): string {
-  const { history, messages } = words();
+function flightLabel(flight: HistoryMessage): string {
+  const { history, messages } = forkStrings();
   const name = [flight.kind, ...flight.types]
     .map((kind) => history.messages[kind])
     .find((each) => each !== undefined);
   const plain = flight.kind.endsWith('response') ? messages.reply : messages.other;
-  return isSlow(flight) ? history.onItsWay(name ?? plain, brief(flight.at - flight.sentAt)) : '';
+  return isSlow(flight) ? history.onItsWay(name ?? plain, briefDuration(flight.at - flight.sentAt)) : '';
 }
 
-function overlapLabel({ bars: places }: Overlap, { bars, key }: History, names: Names): string {
-  const { overlaps } = words().history;
+function overlapLabel({ bars: places }: Overlap, { bars, key }: RaceHistory, names: ForkFormatters): string {
+  const { overlaps } = forkStrings().history;
   const leader = places.map((place) => bars[place]).find((bar) => bar?.state !== 'merged');
   if (leader?.state === 'leads') return overlaps.leads(leader.event.region);
   return leader?.state === 'replicates' ? overlaps.replicates(names.key(key)) : overlaps['leads-pd'];

@@ -1,19 +1,19 @@
 import { isSlow } from '../../../../model/fork.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
-import { centre, clamp, grown, overlaps, rect } from '../../../base/geometry.ts';
+import { centre, clamp, inflateRect, overlaps, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
-import { DOT_PX, OPEN_PX, PADDING_PX, widthOf } from './extents.ts';
-import { type Label, NAMES_PX } from '../../../lanes/drawing.ts';
+import { DOT_PX, OPEN_BAR_PX, PADDING_PX, labelWidth } from './extents.ts';
+import { type Label, LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import type { Rows } from './rows.ts';
-import type { ToldHistory } from './tell-history.ts';
+import type { LabelledHistory } from './tell-history.ts';
 
 /** A mark or bar within this time of an arrow's end counts as having sent or received the message. */
 const NEAR_US = 5_000;
 const NOWHERE = rect(0, 0, 0, 0);
 
 /** The connectors between a history's lanes: message arrows, and the shading of overlaps. A label that finds no free place is left out. */
-export interface Ties {
+export interface Connectors {
   readonly flights: readonly {
     readonly from: Point;
     readonly to: Point;
@@ -23,16 +23,16 @@ export interface Ties {
   readonly overlaps: readonly { readonly box: Rect; readonly text: Label | null }[];
 }
 
-export function tiesOf(told: ToldHistory, rows: Rows, width: number): Ties {
+export function connectorsOf(told: LabelledHistory, rows: Rows, width: number): Connectors {
   const { bars, marks, xOf, gaps } = rows;
   const taken = [...bars.flatMap(({ box, text }) => [box, text.box]), ...marks.map(({ box }) => box)];
   const label = (words: string, near: readonly Point[]): Label | null => {
-    const w = widthOf(words);
+    const w = labelWidth(words);
     const box = near
-      .map(({ x, y: middle }) => rect(clamp(x, NAMES_PX, width - w - 4), middle - 7, w, 14))
+      .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_PX, width - w - 4), middle - 7, w, 14))
       .find((each) => each.y >= 0 && !taken.some((other) => overlaps(other, each)));
     if (words === '' || box === undefined) return null;
-    taken.push(grown(box, 2));
+    taken.push(inflateRect(box, 2));
     return { words, box };
   };
   const lines = told.flights.map((flight) => ({
@@ -52,11 +52,11 @@ export function tiesOf(told: ToldHistory, rows: Rows, width: number): Ties {
     const right = to === null ? Math.max(...boxes.map(({ x, w }) => x + w)) : xOf(to);
     const box = rect(xOf(from), top, right - xOf(from), bottom - top);
     const heights = gaps.filter((each) => top < each && each < bottom);
-    const w = widthOf(words);
+    const w = labelWidth(words);
     const xs = [
-      box.x + OPEN_PX,
+      box.x + OPEN_BAR_PX,
       box.x + (box.w - w) / 2,
-      right - w - OPEN_PX,
+      right - w - OPEN_BAR_PX,
       box.x - w - PADDING_PX,
       right + PADDING_PX,
     ];
@@ -64,7 +64,7 @@ export function tiesOf(told: ToldHistory, rows: Rows, width: number): Ties {
     return { box, text: label(words, [...near.filter((each) => !isCrossed(each, w)), ...near]) };
   });
   const flights = lines.map(({ flight, from, to }) => {
-    const w = widthOf(flight.label);
+    const w = labelWidth(flight.label);
     // The label goes beside the arrow, on the side that the arrow slopes away from.
     const near = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
       const [x, along] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { messageOf, ms } from '../../../../model/fork-testing.ts';
 import { barOf, historyWith } from '../../testing.ts';
-import type { ToldHistory } from './tell-history.ts';
+import type { LabelledHistory } from './tell-history.ts';
 import { timeColumns } from './time-columns.ts';
 
 /** The three steps are at 100, 200 and 300 px, as they are at 100, 200 and 300 ms. */
-function axis(more: Partial<ToldHistory> = {}) {
+function axis(more: Partial<LabelledHistory> = {}) {
   const xOf = timeColumns(historyWith(more), 50, [100, 200, 300], 400);
   return (time: number, lane?: string) => xOf(ms(time), lane);
 }

@@ -1,12 +1,12 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
-import type { ToldHistory } from './tell-history.ts';
+import type { LabelledHistory } from './tell-history.ts';
 
 /** The scale of the logarithmic time axis. Gaps much shorter than this get about the same width. */
 const SHORT_US = 2_000;
 
-export type XOf = (at: SimTime, lane?: ProcessId) => number;
+export type TimeToX = (at: SimTime, lane?: ProcessId) => number;
 
 /**
  * Returns the function from time to x. Each step has a column of the same width, so that both 50 ms and 3 s are visible. Inside a column,
@@ -14,11 +14,11 @@ export type XOf = (at: SimTime, lane?: ProcessId) => number;
  * the column of its own step.
  */
 export function timeColumns(
-  { moments, end, bars, flights }: ToldHistory,
+  { moments, end, bars, flights }: LabelledHistory,
   left: number,
   steps: readonly number[],
   right: number,
-): XOf {
+): TimeToX {
   const ends = [
     ...new Set([
       end,

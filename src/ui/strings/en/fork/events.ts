@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../model/time.ts';
 import type { FaultStatement } from '../../../../model/words/faults.ts';
-import type { Arrival, EventWords, Names } from '../../fork-words.ts';
+import type { TargetWriteEvent, EventCardStrings, ForkFormatters } from '../../fork-words.ts';
 
 const ROLES = {
   leader: 'becomes leader of',
@@ -22,12 +22,12 @@ function linkFault(says: FaultStatement): string | null {
   return `messages ${isOneWay ? `from ${from} to` : `between ${from} and`} ${to} take ${formatDuration(says[4])} longer`;
 }
 
-const arrival = (event: Arrival, n: Names) => {
+const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   const [key, ts] = n.change(event);
   return `${n.who} receives ${key} of ${ts}`;
 };
 
-export const events: EventWords = {
+export const events: EventCardStrings = {
   'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
   'process.crashed': ({ process }) => `${process} crashes`,
   'process.paused': ({ process }) => `${process} freezes`,

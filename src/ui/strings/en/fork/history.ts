@@ -1,7 +1,7 @@
-import type { HistoryWords } from '../../fork-words.ts';
+import type { HistoryStrings } from '../../fork-words.ts';
 
 /** The short English labels on the bars, marks and arrows of a history diagram. Each step's full sentence is shown above the diagram. */
-export const history: HistoryWords = {
+export const history: HistoryStrings = {
   bars: {
     leads: ({ region, term }) => `leads Region ${region}, term ${term}`,
     asks: ({ term }) => `asks for votes, term ${term}`,

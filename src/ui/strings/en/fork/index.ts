@@ -1,12 +1,12 @@
 import { events } from './events.ts';
-import { harms } from './harms.ts';
+import { violationTexts } from './harms.ts';
 import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 
 /** English strings for the "Why it broke" screen. They are loaded together with that screen. */
 export const forkEn = {
   events,
-  harms,
+  harms: violationTexts,
   history,
   lapses,
   title: 'Why it broke',
@@ -67,4 +67,4 @@ export const forkEn = {
   },
 };
 
-export type ForkWords = typeof forkEn;
+export type ForkStrings = typeof forkEn;

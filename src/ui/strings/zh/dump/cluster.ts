@@ -1,17 +1,24 @@
-import { utc } from '../../../../dump/time.ts';
-import { bytes, dollars, num, size, some, span } from '../../../../dump/words/figures.ts';
-import type { clusterWords } from '../../../../dump/words/cluster.ts';
+import { formatUtc } from '../../../../dump/time.ts';
+import {
+  formatBytes,
+  dollars,
+  num,
+  formatMib,
+  formatIds,
+  formatSpan,
+} from '../../../../dump/words/figures.ts';
+import type { clusterSentences } from '../../../../dump/words/cluster.ts';
 import { regions } from './grammar.ts';
 
 const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
-    replicas !== null && `${num(replicas)} 个副本${mib === null ? '' : `（${size(mib)}）`}`,
+    replicas !== null && `${num(replicas)} 个副本${mib === null ? '' : `（${formatMib(mib)}）`}`,
     leaders !== null && `${num(leaders)} 个 leader`,
   ]
     .filter(Boolean)
     .join('、');
 
-export const clusterZh: typeof clusterWords = {
+export const clusterZh: typeof clusterSentences = {
   'all.healthy': (count) =>
     `每个 Region 都有 leader 和足够的 voter，没有副本失联或落后（已检查 ${num(count)} 个）。`,
   'all.holes': (ids) => `${regions(ids)} 附近的 key 范围存在空洞，PD 中没有对应的 Region。`,
@@ -22,8 +29,8 @@ export const clusterZh: typeof clusterWords = {
   'pd.restarted':
     'PD 可能刚重启：leader 上报之前 PD 没有其记录，但写入仍可能正常。请一分钟后重新粘贴；若仍缺少 leader，请查看 TiKV 日志。',
   'region.few-voters': (ids, wanted) => `${regions(ids)} 的 voter 少于 ${wanted} 个。`,
-  'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${some(on)}。`,
-  'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${some(on)}。`,
+  'region.down': (ids, on) => `${regions(ids)} 有副本失联，位于 store ${formatIds(on)}。`,
+  'region.pending': (ids, on) => `${regions(ids)} 有副本落后，位于 store ${formatIds(on)}。`,
   'region.waits': (ids) => `${regions(ids)} 须计入落后的副本才能构成多数派，写入需等待该副本追上。`,
   'all.halted': '`halt-scheduling` 为 true，PD 不做任何修复和均衡。',
   'region.answers': (id, living, voters, leader) =>
@@ -36,12 +43,12 @@ export const clusterZh: typeof clusterWords = {
   'store.state': (id, state, replicas, leaders) =>
     `store ${id} 处于 ${state}。${(replicas ?? leaders) === null ? '' : `据 PD 统计，该 store 上有 ${held(replicas, null, leaders)}。`}`,
   'store.no-heartbeat': 'PD 中没有该 store 的心跳记录，而其他 store 都有。',
-  'store.silent': (ms) => `已失联 ${span(ms)}。`,
+  'store.silent': (ms) => `已失联 ${formatSpan(ms)}。`,
   'store.replaced': (ms) =>
-    `store 失联 ${span(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
+    `store 失联 ${formatSpan(ms)}（\`max-store-down-time\`）后，若有其他 store 可接收，PD 会补上其副本。`,
   'store.being-replaced': '若有其他 store 可接收，PD 现在就会补上其副本。',
   'store.full': (id, freeMib, mib, ratio) =>
-    `store ${id} 已被判定为空间不足，不再接收副本：${size(mib)} 中剩余 ${size(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
+    `store ${id} 已被判定为空间不足，不再接收副本：${formatMib(mib)} 中剩余 ${formatMib(freeMib)}（\`low-space-ratio\` ${ratio}）。`,
   'offline.no-leader': (id, ids) =>
     `store ${id} 停在 Offline，因为 ${regions(ids)} 没有 leader。PD 只能通过 leader 迁移副本。`,
   'offline.few-stores': (id, up, wanted) =>
@@ -61,8 +68,8 @@ export const clusterZh: typeof clusterWords = {
   'offline.sending': (count) => `该 store 正在发送 ${count} 个快照。`,
   'offline.again': '10 分钟后再粘贴一次该 store 的输出，即可根据差值估算剩余时间。',
   'offline.rate': (moved, ms, leftMs) =>
-    `${span(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${span(leftMs)}。`,
-  'offline.still': (ms) => `${span(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
+    `${formatSpan(ms)} 内迁出了 ${num(moved)} 个副本。照此速度还需 ${formatSpan(leftMs)}。`,
+  'offline.still': (ms) => `${formatSpan(ms)} 内副本数没有下降。请在 PD 日志中查找 \`operator timeout\`。`,
   'all.zone': (zone, stop, move) =>
     `若 ${zone} 宕机，${num(stop)} 个 Region 停止服务${move === null ? '' : `，${num(move)} 个 leader 迁移`}。`,
   'all.any-store': '任意一个 store 宕机都不会让 Region 停止服务。',
@@ -70,9 +77,9 @@ export const clusterZh: typeof clusterWords = {
   'all.pairs': (a, b, most, least) =>
     `若两个 store 宕机，${least === most ? '' : `${num(least)} 到 `}${num(most)} 个 Region 停止服务。最坏的组合是 ${a} 和 ${b}。`,
   'loss.zone': (zone, stop) => `若 ${zone} 宕机，至少 ${num(stop)} 个 Region 停止服务。`,
-  'loss.fragile': (ids, on) => `${regions(ids)} 已没有冗余的 voter。请保持 store ${some(on)} 运行。`,
+  'loss.fragile': (ids, on) => `${regions(ids)} 已没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
   'loss.lagging': (ids, on) =>
-    `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${some(on)} 运行。`,
+    `在落后的副本追上之前，${regions(ids)} 没有冗余的 voter。请保持 store ${formatIds(on)} 运行。`,
   'loss.waits': (ids) => `但届时 ${regions(ids)} 的写入要等落后的副本追上。`,
   'loss.moves-unknown': '无法确定有多少 leader 会迁移。',
   'loss.besides': (count) => `不含现已失去多数派的 ${num(count)} 个 Region。`,
@@ -83,15 +90,16 @@ export const clusterZh: typeof clusterWords = {
   'loss.spread': (stop) => `若副本已尽量分散，则为 ${num(stop)} 个。`,
   'loss.counted': (replicas) => `按各 store 的计数估算，每个 Region ${replicas} 个副本。`,
   'all.traffic': (crossing, written) =>
-    `每分钟写入 ${bytes(written)}，复制产生 ${bytes(crossing)} 跨可用区流量。`,
+    `每分钟写入 ${formatBytes(written)}，复制产生 ${formatBytes(crossing)} 跨可用区流量。`,
   'traffic.price': (usd, perGb) => `按每 GB $${perGb} 计，30 天花费 ${dollars(usd)}。`,
-  'traffic.from': (zone, count) => `${zone} 发出 ${bytes(count)}。`,
+  'traffic.from': (zone, count) => `${zone} 发出 ${formatBytes(count)}。`,
   'traffic.logical': '以上为逻辑字节数，实际流量会因 Raft 开销而增加、因压缩而减少。不含读取和客户端流量。',
   'traffic.no-writes': '文本中没有写入量，无法估算跨可用区流量。',
   'slow.stalled': (id, ms, entries) =>
-    `store ${id} 处理 ${entries} 条日志却停顿了 ${span(ms)}：磁盘或 CPU 卡住了。`,
-  'slow.busy': (id, ms, entries) => `store ${id} 处理一批 ${num(entries)} 条日志用了 ${span(ms)}：可能过载。`,
-  'slow.look': (ms) => `请查看 ${utc(ms)} 前一小段时间的磁盘延迟。`,
+    `store ${id} 处理 ${entries} 条日志却停顿了 ${formatSpan(ms)}：磁盘或 CPU 卡住了。`,
+  'slow.busy': (id, ms, entries) =>
+    `store ${id} 处理一批 ${num(entries)} 条日志用了 ${formatSpan(ms)}：可能过载。`,
+  'slow.look': (ms) => `请查看 ${formatUtc(ms)} 前一小段时间的磁盘延迟。`,
   'slow.everybody': 'leader 在该 store 上的 Region 都会被阻塞，访问这些 Region 的请求也随之等待。',
   'slow.score': (id, score, leaders) =>
     `store ${id} 的 slow score 为 ${score}${leaders === null ? '' : `，有 ${num(leaders)} 个 leader`}。`,

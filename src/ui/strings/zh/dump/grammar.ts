@@ -1,8 +1,8 @@
-import { num, some } from '../../../../dump/words/figures.ts';
+import { num, formatIds } from '../../../../dump/words/figures.ts';
 import type { Ids } from '../../../../dump/words/figures.ts';
 
 export const regions = (ids: Ids): string =>
-  ids.length === 1 ? `Region ${some(ids)}` : `${num(ids.length)} 个 Region（${some(ids)}）`;
+  ids.length === 1 ? `Region ${formatIds(ids)}` : `${num(ids.length)} 个 Region（${formatIds(ids)}）`;
 
 const FLOWS: Readonly<Record<string, string>> = { read: '读取', write: '写入' };
-export const flow = (of: string): string => FLOWS[of] ?? '流量';
+export const trafficKindZh = (of: string): string => FLOWS[of] ?? '流量';

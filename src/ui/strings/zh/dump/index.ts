@@ -1,4 +1,4 @@
-import type { Words } from '../../../../dump/words/index.ts';
+import type { SentenceCatalogue } from '../../../../dump/words/index.ts';
 import { captureZh } from './capture.ts';
 import { clusterZh } from './cluster.ts';
 import { logsZh } from './logs.ts';
@@ -10,7 +10,7 @@ import { schedulingZh } from './scheduling.ts';
 import { textsZh } from './texts.ts';
 
 /** Chinese text for the findings about an imported cluster. It is loaded with the dialog that shows them. */
-export const importedZh: Words = {
+export const importedZh: SentenceCatalogue = {
   ...textsZh,
   ...planZh,
   ...clusterZh,

@@ -1,11 +1,11 @@
-import type { Form, Unit } from '../../../../dump/read/reading.ts';
-import { listed, num, size, some } from '../../../../dump/words/figures.ts';
-import type { inputWords } from '../../../../dump/words/inputs.ts';
+import type { CellFormat, CellLocationKind } from '../../../../dump/read/reading.ts';
+import { formatNames, num, formatMib, formatIds } from '../../../../dump/words/figures.ts';
+import type { inputSentences } from '../../../../dump/words/inputs.ts';
 
 const unread = (what: string, instead: string) => (name: string, line: number) =>
   `${name}：第 ${line} 行：${what}，不予读取；${instead}。`;
 
-const EXPECTED: Readonly<Record<Form, string>> = {
+const EXPECTED: Readonly<Record<CellFormat, string>> = {
   id: '一个 id',
   count: '整数',
   number: '数字',
@@ -23,14 +23,14 @@ const EXPECTED: Readonly<Record<Form, string>> = {
   'all-digits': '完整的数字（科学记数法已将其舍入；请把该列保存为普通数字）',
 };
 
-const PLACES: Readonly<Record<Unit, (at: string) => string>> = {
+const PLACES: Readonly<Record<CellLocationKind, (at: string) => string>> = {
   line: (at) => `第 ${at} 行：`,
   entry: (at) => `第 ${at} 条：`,
   store: (at) => `store ${at}：`,
   Region: (at) => `Region ${at}：`,
 };
 
-export const inputsZh: typeof inputWords = {
+export const inputsZh: typeof inputSentences = {
   'topic.layout': '部署拓扑',
   'topic.listed': '文本中的 Region',
   'unread.toml': unread(
@@ -62,7 +62,7 @@ export const inputsZh: typeof inputWords = {
     `${name}：每个 Region 只有部分副本；要判断多数派，请执行 \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`。`,
   'read.last-region': (name, id) => `${name}：内容在 Region ${id} 处被截断，该 Region 不计入。`,
   'read.cell': (name, unit, at, field, form, got) =>
-    `${name}：${at.length === 0 ? '' : PLACES[unit](some(at))}\`${field}\`：应为${EXPECTED[form]}，${at.length > 1 ? `共 ${num(at.length)} 处，第一处` : ''}实为 ${got}。`,
+    `${name}：${at.length === 0 ? '' : PLACES[unit](formatIds(at))}\`${field}\`：应为${EXPECTED[form]}，${at.length > 1 ? `共 ${num(at.length)} 处，第一处` : ''}实为 ${got}。`,
   'read.some-rows': (name, read, count) =>
     `${name}：tiup 统计有 ${num(count)} 行，文本中只有 ${num(read)} 行。`,
   'read.no-anchor': (name, line, alias) =>
@@ -74,10 +74,10 @@ export const inputsZh: typeof inputWords = {
   'tiup.unasked': 'tiup 通过 PD 查询 store 状态，而 PD 无响应，因此这些 store 的状态未知。',
   'tiup.unregistered': 'PD 中没有该地址的 store：该节点从未启动，或已被移除。',
   'unproven.stores': (ids) =>
-    `该结论的前提是 store ${some(ids)} 为 Up，但现有文本无法确认。请补充 \`pd-ctl store\`。`,
+    `该结论的前提是 store ${formatIds(ids)} 为 Up，但现有文本无法确认。请补充 \`pd-ctl store\`。`,
   'unproven.rows': (addresses) => `该结论未考虑 tiup 显示的 ${addresses} 的状态。请补充 \`pd-ctl store\`。`,
   'unproven.members': '该结论的前提是所有 PD 成员均有响应，但现有文本无法确认。请补充 `pd-ctl health`。',
-  'unproven.cells': (fields) => `该结论未考虑 ${listed(fields)} 中无法读取的内容。`,
+  'unproven.cells': (fields) => `该结论未考虑 ${formatNames(fields)} 中无法读取的内容。`,
   'read.members': (count) => `${count} 个 PD 成员`,
   'read.invented': (count) => `${num(count)} 个虚构的 Region`,
   'missing.labels': '文本中没有标签，无法确定 store 的位置。请补充 `pd-ctl store`。',
@@ -115,7 +115,7 @@ export const inputsZh: typeof inputWords = {
   'listed.some': (count) => `文本列出了 ${num(count)} 个 Region，可能不全。`,
   'listed.regions': (count) => `文本列出了 ${num(count)} 个 Region，但没有给出其全部副本。`,
   'listed.sizes': (mib, empty, id, most) =>
-    `这些 Region 共 ${size(mib)}，其中 ${num(empty)} 个为空。最大的是 Region ${id}，有 ${size(most)}。`,
+    `这些 Region 共 ${formatMib(mib)}，其中 ${num(empty)} 个为空。最大的是 Region ${id}，有 ${formatMib(most)}。`,
   'listed.leaders': (store, count) => `store ${store} 上的 leader 最多：${num(count)} 个。`,
   'listed.replicas': '如需分析副本分布，请补充完整的 `TIKV_REGION_PEERS` 和 `TIKV_STORE_STATUS`。',
 };

@@ -1,12 +1,12 @@
-import { num, some, span, tenths } from '../../../../dump/words/figures.ts';
-import type { placementWords } from '../../../../dump/words/placement.ts';
+import { num, formatIds, formatSpan, tenths } from '../../../../dump/words/figures.ts';
+import type { placementSentences } from '../../../../dump/words/placement.ts';
 import { regions } from './grammar.ts';
 
 const PASTE = '请粘贴 `pd-ctl config placement-rules show`。';
 const andOthers = (target: string, others: number): string =>
   `\`${target}\`${others === 0 ? '' : ` 及另外 ${num(others)} 项`}`;
 
-export const placementZh: typeof placementWords = {
+export const placementZh: typeof placementSentences = {
   'topic.placement': '放置规则与复制模式',
   'rules.withheld': '从文本看，集群配置了放置规则，但缺少规则内容。依赖这些规则的结论暂不给出。',
   'doubt.groups': (names) =>
@@ -18,7 +18,7 @@ export const placementZh: typeof placementWords = {
   'doubt.learners': (ids) => `${regions(ids)} 在 TiKV store 上有 learner。${PASTE}`,
   'doubt.counts': (each, wanted) =>
     `按各 store 的计数，每个 leader 对应 ${tenths(each)} 个副本，而不是 ${wanted} 个。${PASTE}`,
-  'doubt.reserved': (ids) => `store ${some(ids)} 带有专用标签，只供指明该标签的规则使用。${PASTE}`,
+  'doubt.reserved': (ids) => `store ${formatIds(ids)} 带有专用标签，只供指明该标签的规则使用。${PASTE}`,
   'doubt.leaders': (zone) =>
     `${zone} 的 store 都没有 leader，可能有规则限定该可用区只放置 follower。${PASTE}`,
   'doubt.tiflash': `这取决于各表的 TiFlash 副本数。${PASTE}`,
@@ -43,11 +43,11 @@ export const placementZh: typeof placementWords = {
   'limits.read': (least, most) =>
     `store limit 允许每个 store 每分钟接收 ${least === most ? '' : `${num(least)} 到 `}${num(most)} 个副本。补充 \`pd-ctl store\` 后可估算迁移所需时间。`,
   'dr.mode': (primary, dr) => `DR auto-sync 已开启：写入需要 ${primary} 和 ${dr} 各有一个 voter 确认。`,
-  'dr.waits': (ms) => `若失去一个站点的 voter，写入会等待 ${span(ms)}（\`wait-store-timeout\`）。`,
+  'dr.waits': (ms) => `若失去一个站点的 voter，写入会等待 ${formatSpan(ms)}（\`wait-store-timeout\`）。`,
   'dr.sites': 'DR auto-sync 已开启。如需分析站点和超时配置，请粘贴 `pd-ctl config show replication-mode`。',
   'dr.behind': (state) => `DR auto-sync 处于 \`${state}\` 而非 \`sync\`：容灾站点可能缺少已确认的写入。`,
-  'dr.zone': (zone, ms) => `若 ${zone} 宕机，写入至少等待 ${span(ms)}。`,
-  'dr.stores': (ids, ms) => `若失去 store ${some(ids)}，写入至少等待 ${span(ms)}。`,
+  'dr.zone': (zone, ms) => `若 ${zone} 宕机，写入至少等待 ${formatSpan(ms)}。`,
+  'dr.stores': (ids, ms) => `若失去 store ${formatIds(ids)}，写入至少等待 ${formatSpan(ms)}。`,
   'dr.then':
     '多数派仍在，但 DR auto-sync 要求每个站点各有一个 voter。超过 `wait-store-timeout` 后，PD 会切换为异步复制。',
   'dr.maybe': '在 DR auto-sync 下，Region 失去一个站点的全部 voter 时写入会等待。请粘贴 `pd-ctl region`。',
@@ -62,12 +62,12 @@ export const placementZh: typeof placementWords = {
   'offline.full': (id) => `store ${id} 停在 Offline：能接收其副本的 store 都已满。`,
   'offline.unknown': (id) => `store ${id} 处于 Offline。无法从文本判断其他 store 能否接收其副本。`,
   'offline.least': (ms, ids, perMinute) =>
-    `至少需要 ${span(ms)}：\`store limit\` 允许 store ${some(ids)} 每分钟共接收 ${num(perMinute)} 个副本。`,
+    `至少需要 ${formatSpan(ms)}：\`store limit\` 允许 store ${formatIds(ids)} 每分钟共接收 ${num(perMinute)} 个副本。`,
   'offline.own-limit': (ms, id, perMinute) =>
-    `至少需要 ${span(ms)}：该 store 的 \`remove-peer\` 限制为每分钟 ${num(perMinute)} 个。可用 \`store limit ${id} N remove-peer\` 调高。`,
+    `至少需要 ${formatSpan(ms)}：该 store 的 \`remove-peer\` 限制为每分钟 ${num(perMinute)} 个。可用 \`store limit ${id} N remove-peer\` 调高。`,
   'offline.usual-limit': '这里按默认限制计算。如需按实际配置计算，请粘贴 `pd-ctl store limit`。',
   'offline.by-count': '若小 Region 较多，耗时会更短：不超过 20 MiB 的 Region 按五分之一个计算。',
-  'leaders.by-rule': (ids) => `放置规则不允许 leader 位于 store ${some(ids)}。`,
+  'leaders.by-rule': (ids) => `放置规则不允许 leader 位于 store ${formatIds(ids)}。`,
   'leaders.unknown': (most, count, least, others) =>
     `leader 分布不均，可能是规则所致：store ${most} 有 ${num(count)} 个，store ${least} 有 ${num(others)} 个。`,
   'loss.unknown': '仅凭各 store 的计数无法判断宕机时哪些 Region 停止服务。请粘贴 `pd-ctl region`。',

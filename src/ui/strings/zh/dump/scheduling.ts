@@ -1,16 +1,23 @@
-import { bytes, num, share, size, some, span } from '../../../../dump/words/figures.ts';
-import type { schedulingWords } from '../../../../dump/words/scheduling.ts';
-import { flow, regions } from './grammar.ts';
+import {
+  formatBytes,
+  num,
+  formatShare,
+  formatMib,
+  formatIds,
+  formatSpan,
+} from '../../../../dump/words/figures.ts';
+import type { schedulingSentences } from '../../../../dump/words/scheduling.ts';
+import { trafficKindZh, regions } from './grammar.ts';
 
-export const schedulingZh: typeof schedulingWords = {
-  'leaders.evicted': (ids) => `\`evict-leader-scheduler\` 正在驱逐 store ${some(ids)} 上的 leader。`,
+export const schedulingZh: typeof schedulingSentences = {
+  'leaders.evicted': (ids) => `\`evict-leader-scheduler\` 正在驱逐 store ${formatIds(ids)} 上的 leader。`,
   'leaders.remove': (id) =>
     `该调度器常在重启或升级后残留。如确属残留，请执行 \`scheduler remove evict-leader-scheduler-${id}\`。`,
   'leaders.no-heir':
     '若某个 Region 的 voter 全在这些 store 上，其 leader 将无法迁出，等待 leader 迁出的升级流程会卡住。',
   'leaders.evicted-where':
     '`evict-leader-scheduler` 正在运行。如需确认涉及哪些 store，请粘贴 `scheduler config evict-leader-scheduler`。',
-  'leaders.granted': (ids) => `\`grant-leader-scheduler\` 把 leader 集中到 store ${some(ids)}。`,
+  'leaders.granted': (ids) => `\`grant-leader-scheduler\` 把 leader 集中到 store ${formatIds(ids)}。`,
   'leaders.no-scheduler': (name) => `\`${name}\` 未运行，可用 \`scheduler add ${name}\` 添加。`,
   'leaders.paused': (name) => `\`${name}\` 已暂停或停用。`,
   'leaders.no-limit': 'PD 不迁移 leader：`leader-schedule-limit` 为 0。',
@@ -23,19 +30,19 @@ export const schedulingZh: typeof schedulingWords = {
   'leaders.by-count': (difference, tolerance) =>
     `差值为 ${num(difference)}，超过 ${num(tolerance)} 时 PD 才会调度。`,
   'leaders.by-size': (difference, tolerance) =>
-    `当前 PD 按 leader 的数据量进行均衡。差值为 ${size(difference)}，超过 ${size(tolerance)} 时才会调度。`,
+    `当前 PD 按 leader 的数据量进行均衡。差值为 ${formatMib(difference)}，超过 ${formatMib(tolerance)} 时才会调度。`,
   'leaders.weights': '各数值先除以该 store 的 `leader_weight`。',
-  'leaders.young': (id, ms) => `store ${id} 在 ${span(ms)} 前才启动：PD 会自行均衡。`,
+  'leaders.young': (id, ms) => `store ${id} 在 ${formatSpan(ms)} 前才启动：PD 会自行均衡。`,
   'leaders.kept-away': (id) =>
     `若持续如此，说明有配置阻止 leader 迁入 store ${id}。先在 \`scheduler show\` 中查找 \`evict-leader-scheduler\`，再查放置规则和 \`reject-leader\`。`,
   'leaders.data': (id, mib, all) =>
-    `store ${id} 上 leader 的数据量为 ${size(mib)}（总计 ${size(all)}），集中在少数大 Region。迁移 leader 无法解决，需要分裂这些 Region。`,
+    `store ${id} 上 leader 的数据量为 ${formatMib(mib)}（总计 ${formatMib(all)}），集中在少数大 Region。迁移 leader 无法解决，需要分裂这些 Region。`,
   'hot.store': (id, of, rate, all) =>
-    `store ${id} 承担所列${flow(of)}的 ${share(rate, all)}：${bytes(rate)}/s，总计 ${bytes(all)}/s。`,
+    `store ${id} 承担所列${trafficKindZh(of)}的 ${formatShare(rate, all)}：${formatBytes(rate)}/s，总计 ${formatBytes(all)}/s。`,
   'hot.several': (ids) =>
     `其上的 ${regions(ids)} 是热点。迁走一部分即可均衡，这由 \`balance-hot-region-scheduler\` 负责。`,
   'hot.one': (region, id, of, rate, all) =>
-    `仅 Region ${region} 就占 store ${id} ${flow(of)}的 ${share(rate, all)}：${bytes(rate)}/s。`,
+    `仅 Region ${region} 就占 store ${id} ${trafficKindZh(of)}的 ${formatShare(rate, all)}：${formatBytes(rate)}/s。`,
   'hot.split': '迁移该 Region 只会转移热点。分裂可以缓解，但负载集中在单个 key 上时无效。',
   'hot.no-limit': 'PD 不调度热点 Region：`hot-region-schedule-limit` 为 0。',
   'operator.none': 'PD 没有进行中的 operator。',
@@ -43,7 +50,7 @@ export const schedulingZh: typeof schedulingWords = {
   'operator.given-up': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已被放弃，停在步骤 \`${step}\`。`,
   'operator.running': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 正在进行，处于步骤 \`${step}\`。`,
   'operator.finished': (name, ids, step) => `${regions(ids)} 的 \`${name}\` 已完成，最后一步是 \`${step}\`。`,
-  'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${span(ms)}。`,
+  'operator.took': (ms, count) => `${count === 1 ? '' : '最慢的'}耗时 ${formatSpan(ms)}。`,
   'operator.snapshot': (id) => `store ${id} 未收到快照。请检查其磁盘、快照和 \`store limit\`。`,
   'operator.keeps': (id) => `store ${id} 因此停在 Offline。`,
   'operator.transfer': (id) => `leader 迁移只需几毫秒。若几秒后列表不变，说明 store ${id} 无响应。`,
@@ -55,9 +62,9 @@ export const schedulingZh: typeof schedulingWords = {
   'merge.matched': (matched, last) => `该副本已确认的日志索引为 ${matched}，最新索引为 ${last}。`,
   'merge.off': (setting) => `PD 不做合并：\`${setting}\` 为 0。`,
   'merge.settings': (mib, keys, crossTable) =>
-    `配置允许合并不超过 ${size(mib)} 和 ${num(keys)} 个 key 的 Region，${crossTable ? '也允许跨表' : '但不允许跨表'}。`,
+    `配置允许合并不超过 ${formatMib(mib)} 和 ${num(keys)} 个 key 的 Region，${crossTable ? '也允许跨表' : '但不允许跨表'}。`,
   'merge.interval': (ms) =>
-    `PD 在分裂后及自身启动后等待 ${span(ms)}（\`split-merge-interval\`），且不合并热点 Region。`,
+    `PD 在分裂后及自身启动后等待 ${formatSpan(ms)}（\`split-merge-interval\`），且不合并热点 Region。`,
   'all.empty': (empty, small, all) =>
     `${num(all)} 个 Region 中 ${num(empty)} 个为空，另有 ${num(small)} 个小 Region 达到合并的大小条件。`,
   'merge.stays': (ids, empty) => `${regions(ids)} ${empty ? '为空' : '很小'}，但未被合并。`,

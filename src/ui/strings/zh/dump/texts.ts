@@ -1,9 +1,9 @@
-import { utc } from '../../../../dump/time.ts';
-import { num, size, some } from '../../../../dump/words/figures.ts';
-import type { textWords } from '../../../../dump/words/texts.ts';
+import { formatUtc } from '../../../../dump/time.ts';
+import { num, formatMib, formatIds } from '../../../../dump/words/figures.ts';
+import type { importSentences } from '../../../../dump/words/texts.ts';
 import { regions } from './grammar.ts';
 
-export const textsZh: typeof textWords = {
+export const textsZh: typeof importSentences = {
   'topic.broken': '当前状况',
   'topic.offline': '正在下线的 store',
   'topic.loss': '宕机影响',
@@ -28,7 +28,7 @@ export const textsZh: typeof textWords = {
     `这次宕机使 ${all} 个 Region 中的 ${stopped} 个失去多数派。这里的 Region ${here} 对应实际集群的 Region ${real}。`,
   more: (count) => `同类情况还有 ${num(count)} 条。`,
   'read.version': (version) => `v${version}`,
-  'read.time': (ms) => `截至 ${utc(ms)}`,
+  'read.time': (ms) => `截至 ${formatUtc(ms)}`,
   'read.stores': (count, whole) => `${num(count)} 个 store${whole ? '' : '（可能不全）'}`,
   'read.zones': (count, label) => `按标签 \`${label}\` 分为 ${count} 个可用区`,
   'read.regions': (count, whole) => `${num(count)} 个 Region${whole ? '' : '（集群的一部分）'}`,
@@ -44,19 +44,19 @@ export const textsZh: typeof textWords = {
   'read.some-regions': (name, read, count) => `${name}：读到 ${num(count)} 个 Region 中的 ${num(read)} 个。`,
   'read.some-stores': (name, read, count) => `${name}：读到 ${num(count)} 个 store 中的 ${num(read)} 个。`,
   'read.expected': (name, path, expected, got) => `${name}：${path}：应为 ${expected}，实为 ${got}`,
-  'read.too-large': (name, mib) => `${name}：内容过大；最多读取 ${size(mib)}。`,
+  'read.too-large': (name, mib) => `${name}：内容过大；最多读取 ${formatMib(mib)}。`,
   'read.unreadable': (name) => `${name}：无法读取；应为文本文件。`,
   'missing.answer':
     '现有文本还不足以得出任何结论。请粘贴完整的输出，或 `slow region`、`slow table`、`operator timeout` 之类的日志行。',
   'missing.store': '如需确认各 store 的存活状态和所在可用区，请粘贴完整的 `pd-ctl store`。',
   'missing.region': '如需逐个分析整个集群的 Region，请粘贴完整的 `pd-ctl region`。',
   'missing.config': (replicas, mib) =>
-    `缺少 PD 配置，请粘贴 \`config show\`。目前暂按${replicas === 0 ? '' : ` ${replicas} 副本、`}合并上限 ${size(mib)} 计算。`,
+    `缺少 PD 配置，请粘贴 \`config show\`。目前暂按${replicas === 0 ? '' : ` ${replicas} 副本、`}合并上限 ${formatMib(mib)} 计算。`,
   'missing.scheduler': '如需确认正在运行的调度器，请粘贴完整的 `scheduler show`。',
   'missing.zones': (labels) =>
     `无法确定 store 的位置：${labels === '' ? 'store 未配置标签' : `请选择表示可用区的标签（${labels}）`}。`,
   'missing.label': (ids, label) =>
-    `store ${some(ids)} 缺少标签 \`${label}\`，无法确定所在可用区，分析可用区宕机时不会计入。`,
+    `store ${formatIds(ids)} 缺少标签 \`${label}\`，无法确定所在可用区，分析可用区宕机时不会计入。`,
   'missing.time':
     '输出中没有当前时间，无法计算 changefeed 的同步延迟。请补充同一时刻的日志行或 `pd-ctl store`。',
   'missing.rules': (hasRules, hasMembers) =>
@@ -75,10 +75,10 @@ export const textsZh: typeof textWords = {
   'run.one-zone': (count, max) =>
     `地图最多显示 ${max} 个可用区，而实际有 ${count} 个，因此所有 store 都放在同一个可用区。`,
   'run.left-out': (tombstones) => `未包含：${tombstones} 个 Tombstone。`,
-  'run.dead': (ids) => `与导出数据一致，store ${some(ids)} 在模拟开始时即处于宕机状态。`,
+  'run.dead': (ids) => `与导出数据一致，store ${formatIds(ids)} 在模拟开始时即处于宕机状态。`,
   'run.removed': (ids) =>
-    `PD 已移除的 store ${some(ids)} 上仍留有 voter。计算多数派时仍包含这些 voter，但不会有任何响应。`,
-  'run.offline': (ids) => `PD 会继续迁出 store ${some(ids)} 上的副本。`,
+    `PD 已移除的 store ${formatIds(ids)} 上仍留有 voter。计算多数派时仍包含这些 voter，但不会有任何响应。`,
+  'run.offline': (ids) => `PD 会继续迁出 store ${formatIds(ids)} 上的副本。`,
   'run.recovers': (ids) =>
     `${regions(ids)} 在模拟中会自行恢复：导出数据中不包含 leader 缺失、副本落后或变更卡住的原因。`,
   'run.reduced': (all, kept, alone, each) =>

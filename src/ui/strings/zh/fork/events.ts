@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../model/time.ts';
 import type { FaultStatement } from '../../../../model/words/faults.ts';
-import type { Arrival, EventWords, Names } from '../../fork-words.ts';
+import type { TargetWriteEvent, EventCardStrings, ForkFormatters } from '../../fork-words.ts';
 
 const STATES: Readonly<Record<string, string>> = {
   normal: '开始运行',
@@ -15,12 +15,12 @@ function linkFault(says: FaultStatement): string | null {
   return says[0] === 'fault.link-cut' ? `${link}链路中断` : `${link}消息延迟 ${formatDuration(says[4])}`;
 }
 
-const arrival = (event: Arrival, n: Names) => {
+const arrival = (event: TargetWriteEvent, n: ForkFormatters) => {
   const [key, ts] = n.change(event);
   return `${n.who} 收到 ${key} 在 ${ts} 的变更`;
 };
 
-export const events: EventWords = {
+export const events: EventCardStrings = {
   'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
   'process.crashed': ({ process }) => `${process} 崩溃`,
   'process.paused': ({ process }) => `${process} 被冻结`,

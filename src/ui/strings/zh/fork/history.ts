@@ -1,9 +1,9 @@
-import type { HistoryWords } from '../../fork-words.ts';
+import type { HistoryStrings } from '../../fork-words.ts';
 
 const OPS = { get: '读取', put: '写入', delete: '删除', cas: 'CAS' };
 const ROLES = { leader: 'leader', follower: 'follower', candidate: '候选人', 'pre-candidate': '预候选人' };
 
-export const history: HistoryWords = {
+export const history: HistoryStrings = {
   bars: {
     leads: ({ region, term }) => `Region ${region} 的 leader，term ${term}`,
     asks: ({ term }) => `请求投票，term ${term}`,

@@ -1,12 +1,12 @@
-import type { ForkWords } from '../../en/fork/index.ts';
+import type { ForkStrings } from '../../en/fork/index.ts';
 import { events } from './events.ts';
-import { harms } from './harms.ts';
+import { violationTexts } from './harms.ts';
 import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 
-export const forkZh: ForkWords = {
+export const forkZh: ForkStrings = {
   events,
-  harms,
+  harms: violationTexts,
   history,
   lapses,
   title: '为什么会出错',

@@ -1,5 +1,5 @@
 import { QUESTIONS, type QuestionId } from '../../../../scenario/library/lessons/questions.ts';
-import type { Stop } from '../../../../scenario/library/lessons/step.ts';
+import type { LessonStop } from '../../../../scenario/library/lessons/step.ts';
 import { labelsOf } from '../../../../scenario/library/lessons/switches.ts';
 import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
 import { PATHS } from '../../../../scenario/library/path-runs.ts';
@@ -33,7 +33,7 @@ function paired(english: readonly (string | undefined)[], chinese: readonly stri
   return english.map((text, i) => [text, chinese[i]] as const);
 }
 
-function pairsOf(stops: readonly Stop[], chinese: Translated) {
+function pairsOf(stops: readonly LessonStop[], chinese: Translated) {
   return stops.flatMap(({ id, caption, switches = [], button, answers }) => [
     ...paired([caption, ...switches.flatMap(labelsOf), button], chinese[id]),
     ...Object.entries(answers?.sentences ?? {}).map(

@@ -1,7 +1,7 @@
 import type { CaptureEvent } from '../../../../model/events/capture.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
-import { fate } from './txn.ts';
+import { txnOutcomeZh } from './txn.ts';
 
 export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'etcd.lease-expired': ({ owner }) => `${owner} 的租约到期`,
@@ -17,7 +17,7 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'puller.locks-scanned': ({ region, capture, locks, ts }) =>
     `Region ${region}：resolved ts 停滞，${capture} 扫描到 ${locks} 个 start ts 不晚于 ${formatTs(ts)} 的锁`,
   'puller.lock-resolved': ({ capture, key, lockTs, commitTs }) =>
-    `${capture} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${fate(commitTs)}`,
+    `${capture} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${txnOutcomeZh(commitTs)}`,
   'puller.resolved': ({ changefeed, capture, span, ts }) =>
     `Changefeed ${changefeed}：${capture} 上 span ${span} 的 resolved ts 推进到 ${formatTs(ts)}`,
   'sink.sent': ({ capture, span, rows }) => `${capture} 把 ${span} 的 ${rows} 行发往下游`,

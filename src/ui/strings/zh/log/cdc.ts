@@ -1,12 +1,12 @@
 import type { CdcEvent } from '../../../../model/events/cdc.ts';
 import type { RegionId } from '../../../../model/ids.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import { bytesOf, keysOf } from '../../../../model/words/formats.ts';
+import { formatByteCount, formatKeyRange } from '../../../../model/words/formats.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.subscribed': (event) =>
-    `Region ${event.region}：${event.capture} 在 store ${event.store} 订阅 ${keysOf(event)}，从 ${formatTs(event.checkpointTs)} 起`,
+    `Region ${event.region}：${event.capture} 在 store ${event.store} 订阅 ${formatKeyRange(event)}，从 ${formatTs(event.checkpointTs)} 起`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>
     `Region ${region}：store ${store} 在第 ${index} 条处为请求 ${requestId} 的增量扫描获取快照`,
   'cdc.initialized': ({ region, store, requestId, rows }) =>
@@ -20,7 +20,7 @@ export const cdcLines: LinesFor<CdcEvent['kind']> = {
   'cdc.unsubscribed': ({ region, store, requestId }) =>
     `Region ${region}：请求 ${requestId} 在 store ${store} 上取消订阅`,
   'cdc.sink-memory': ({ store, used, quota }) =>
-    `Store ${store}：${bytesOf(quota, '字节')} 配额中有 ${bytesOf(used, '字节')} 等待发送给 capture`,
+    `Store ${store}：${formatByteCount(quota, '字节')} 配额中有 ${formatByteCount(used, '字节')} 等待发送给 capture`,
   'cdc.error': ({ region, store, requestId, error }) =>
     `Region ${region}：store ${store} 结束请求 ${requestId} 的订阅：${error}`,
 };

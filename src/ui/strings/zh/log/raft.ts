@@ -1,7 +1,7 @@
 import { unreachable } from '../../../../base/assert.ts';
 import type { RaftEvent } from '../../../../model/events/raft.ts';
 import type { EventOf } from '../../../../model/trace.ts';
-import { bytesOf, peerName } from '../../../../model/words/formats.ts';
+import { formatByteCount, peerName } from '../../../../model/words/formats.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const raftLines: LinesFor<RaftEvent['kind']> = {
@@ -21,7 +21,7 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.applied': ({ region, store, from, terms }) =>
     `Region ${region}：store ${store} apply ${entries(from, terms.length)}`,
   'raft.snapshot-sent': ({ region, store, to, bytes, index }) =>
-    `Region ${region}：store ${store} 向 store ${to} 发送 ${bytesOf(bytes, '字节')} 的快照，到第 ${index} 条为止`,
+    `Region ${region}：store ${store} 向 store ${to} 发送 ${formatByteCount(bytes, '字节')} 的快照，到第 ${index} 条为止`,
   'raft.snapshot-applied': ({ region, store, index }) =>
     `Region ${region}：store ${store} apply 到第 ${index} 条为止的快照，日志从下一条开始`,
   'raft.log-compacted': ({ region, store, index }) =>

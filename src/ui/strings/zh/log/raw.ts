@@ -2,13 +2,13 @@ import type { RawEvent } from '../../../../model/events/raw.ts';
 import { formatDuration } from '../../../../model/time.ts';
 import type { EventOf } from '../../../../model/trace.ts';
 import { formatTs } from '../../../../model/ts.ts';
-import { boundary, shortValue } from '../../../../model/words/formats.ts';
+import { formatBoundary, shortValue } from '../../../../model/words/formats.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const rawLines: LinesFor<RawEvent['kind']> = {
   'client.invoked': (event) => `${event.client} 开始 ${operation(event)}`,
   'client.scan-began': ({ client, from, to, limit, reverse }) =>
-    `${client} 开始${reverse ? '反向' : ''}扫描，从 ${boundary(from, 'start')} 到 ${boundary(to, 'end')}，最多 ${limit} 个 key`,
+    `${client} 开始${reverse ? '反向' : ''}扫描，从 ${formatBoundary(from, 'start')} 到 ${formatBoundary(to, 'end')}，最多 ${limit} 个 key`,
   'client.scanned': ({ client, regionCount, keys, latencyUs }) =>
     `${client}：对 ${regionCount} 个 Region 的扫描返回 ${keys.length} 个 key，用时 ${formatDuration(latencyUs)}`,
   'client.scan-failed': ({ client, error }) => `${client}：扫描失败：${error}`,

@@ -1,11 +1,11 @@
 import type { ReadEvent } from '../../../../model/events/reads.ts';
 import { formatTs } from '../../../../model/ts.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
-import { WAYS } from '../words/clients.ts';
+import { READ_METHODS_ZH } from '../words/clients.ts';
 
 export const readLines: LinesFor<ReadEvent['kind']> = {
   'read.served': ({ reader, store, key, way, readTs }) =>
-    `${reader} 从 store ${store} 读到 ${key} 在 ${formatTs(readTs)} 的值（${WAYS[way]}）`,
+    `${reader} 从 store ${store} 读到 ${key} 在 ${formatTs(readTs)} 的值（${READ_METHODS_ZH[way]}）`,
   'safe-ts.advanced': ({ region, store, ts, index }) =>
     `Region ${region}：store ${store} 的 safe ts 到了 ${formatTs(ts)}，对应日志 ${index}`,
   'safe-ts.reset': ({ region, store, ts, after }) =>

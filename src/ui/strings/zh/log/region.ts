@@ -1,16 +1,16 @@
 import type { RegionChange, RegionEvent } from '../../../../model/events/region.ts';
-import { boundary, keysOf } from '../../../../model/words/formats.ts';
+import { formatBoundary, formatKeyRange } from '../../../../model/words/formats.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const regionLines: LinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
-    `Region ${event.region}：store ${event.store} ${CHANGES[event.reason]} ${keysOf(event)}，epoch ${event.confVer}.${event.version}`,
+    `Region ${event.region}：store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}，epoch ${event.confVer}.${event.version}`,
   'region.store-not-match': ({ store, region, from, meantFor }) =>
     `Region ${region}：${from} 请求的是 ${meantFor}，但该地址已属于 store ${store}`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}：store ${store} 销毁自己的 peer：${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>
-    `Region ${region}：store ${store} 提议在 ${boundary(splitKey, 'start')} 处分裂，新 Region 为 ${newRegion}`,
+    `Region ${region}：store ${store} 提议在 ${formatBoundary(splitKey, 'start')} 处分裂，新 Region 为 ${newRegion}`,
   'region.merge-prepared': ({ region, store, target }) =>
     `Region ${region}：store ${store} 在并入 Region ${target} 之前停止接受写入`,
   'region.merge-committed': ({ region, store, source }) =>

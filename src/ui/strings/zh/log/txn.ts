@@ -16,7 +16,7 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
   'txn.blocked': ({ client, key, lockTs, error }) =>
     `${client}：${key} 被事务 ${formatTs(lockTs)} 锁住：${error}`,
   'txn.resolved': ({ client, key, lockTs, commitTs }) =>
-    `${client} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${fate(commitTs)}`,
+    `${client} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${txnOutcomeZh(commitTs)}`,
   'txn.prewrite-proposed': ({ region, store, key, startTs, primary }) =>
     `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 锁住 ${key}，primary 是 ${primary}`,
   'txn.commit-proposed': ({ region, store, key, ts }) =>
@@ -54,6 +54,6 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
 };
 
 /** Says in Chinese whether a lock's transaction was committed or rolled back. */
-export function fate(commitTs: Ts): string {
+export function txnOutcomeZh(commitTs: Ts): string {
   return commitTs === TS_ZERO ? '已回滚' : `已在 ${formatTs(commitTs)} 提交`;
 }

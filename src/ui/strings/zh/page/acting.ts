@@ -1,7 +1,7 @@
 import type { acting as english } from '../../en/acting.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const acting: Said<typeof english> = {
+export const acting: TranslationOf<typeof english> = {
   palette: {
     title: '命令',
     placeholder: '搜索，或输入操作，例如 splitRegion region=3',

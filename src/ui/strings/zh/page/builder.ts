@@ -1,8 +1,8 @@
 import type { builder as english } from '../../en/builder.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 import { marked } from '../../marked.ts';
 
-export const builder: Said<typeof english> = {
+export const builder: TranslationOf<typeof english> = {
   builder: {
     ownTitle: '我的场景',
     makeYourOwn: '自己动手',

@@ -1,7 +1,7 @@
 import type { captures as english } from '../../en/captures.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const captures: Said<typeof english> = {
+export const captures: TranslationOf<typeof english> = {
   lane: {
     links: '链路',
     elsewhere: '下游',

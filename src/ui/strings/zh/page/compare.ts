@@ -1,7 +1,7 @@
 import type { compare as english } from '../../en/compare.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const compare: Said<typeof english> = {
+export const compare: TranslationOf<typeof english> = {
   compare: {
     open: '与另一次运行（变体）比较 …',
     intro:

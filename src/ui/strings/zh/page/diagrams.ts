@@ -1,7 +1,7 @@
 import type { diagrams as english } from '../../en/diagrams.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const diagrams: Said<typeof english> = {
+export const diagrams: TranslationOf<typeof english> = {
   spacetime: {
     all: '全部消息',
     kinds: '类别',

@@ -1,8 +1,8 @@
 import type { dock as english } from '../../en/dock.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 import { marked } from '../../marked.ts';
 
-export const dock: Said<typeof english> = {
+export const dock: TranslationOf<typeof english> = {
   dock: {
     title: '工具',
     more: '更多',

@@ -1,7 +1,7 @@
 import type { explain as english } from '../../en/explain.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const explain: Said<typeof english> = {
+export const explain: TranslationOf<typeof english> = {
   rules: {
     areas: {
       raft: 'Raft 与 Region',

@@ -1,7 +1,7 @@
 import type { guide as english } from '../../en/guide.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const guide: Said<typeof english> = {
+export const guide: TranslationOf<typeof english> = {
   guide: {
     intro: '字母按美式键盘的物理键位识别，与键盘布局无关。',
     keys: {

@@ -1,8 +1,8 @@
 import type { hunt as english } from '../../en/hunt.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 import { marked } from '../../marked.ts';
 
-export const hunt: Said<typeof english> = {
+export const hunt: TranslationOf<typeof english> = {
   hunt: {
     titleIn: (scenario) => `搜索故障：${scenario}`,
     huntDrawn: '在随机场景中搜索故障',

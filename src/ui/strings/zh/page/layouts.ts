@@ -1,7 +1,7 @@
 import type { layouts as english } from '../../en/layouts.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const layouts: Said<typeof english> = {
+export const layouts: TranslationOf<typeof english> = {
   layouts: {
     compare: '对比部署方案',
     tryEveryFailure: '试遍每种故障',

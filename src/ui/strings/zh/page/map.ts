@@ -1,7 +1,7 @@
 import type { map as english } from '../../en/map.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const map: Said<typeof english> = {
+export const map: TranslationOf<typeof english> = {
   map: {
     families: '显示哪些消息',
     family: (name, count) => `${count} 条 ${name} 消息在途中；点击隐藏或显示`,

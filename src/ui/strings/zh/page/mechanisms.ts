@@ -1,10 +1,10 @@
-import { grouped } from '../../../../model/words/amounts.ts';
+import { formatCount } from '../../../../model/words/amounts.ts';
 import type { mechanisms as english } from '../../en/mechanisms.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-const rows = (count: number) => `${grouped(count)} 行`;
+const rows = (count: number) => `${formatCount(count)} 行`;
 
-export const mechanisms: Said<typeof english> = {
+export const mechanisms: TranslationOf<typeof english> = {
   paths: {
     title: '工作原理',
     of: (design) => `${design}：工作原理`,
@@ -44,7 +44,7 @@ export const mechanisms: Said<typeof english> = {
     described: (depth, watermark) => `该 span 的 sorter 中有 ${rows(depth)}，水位在 ${watermark}。`,
     wait: () => '行在等待',
     rows,
-    newer: (count) => `另有 ${grouped(count)} 个`,
+    newer: (count) => `另有 ${formatCount(count)} 个`,
     newerUp: '较新 ↑',
     watermark: '水位',
     complete: '以下已到齐',
@@ -110,6 +110,6 @@ export const mechanisms: Said<typeof english> = {
     plusOne: 'max ts + 1',
     jumped: (age) => `向前跳了 ${age}`,
     from: { log: '来自日志', snapshot: '来自快照', split: '分裂时继承', merge: '合并时取得' },
-    holding: (holding, keys) => `${grouped(keys)} 个中 ${grouped(holding)} 个为 v + 1`,
+    holding: (holding, keys) => `${formatCount(keys)} 个中 ${formatCount(holding)} 个为 v + 1`,
   },
 };

@@ -1,9 +1,9 @@
-import { span } from '../../../../model/words/amounts.ts';
+import { formatRoundedMs } from '../../../../model/words/amounts.ts';
 import type { outcome as english } from '../../en/outcome.ts';
 import { bytes, count } from '../../format.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const outcome: Said<typeof english> = {
+export const outcome: TranslationOf<typeof english> = {
   outcome: {
     title: '这次运行的结果',
     results: { broken: '违反保证', degraded: '已降级', unjudged: '未判定' },
@@ -28,17 +28,17 @@ export const outcome: Said<typeof english> = {
     held: (judged) => (judged === 0 ? '还没有检查得出结论。' : `${judged} 项检查全部通过。`),
     violated: (title) => `未通过：${title}。`,
     unnoticed: '客户端和下游都没有察觉。',
-    withoutService: (ms, ofMs) => `${span(ofMs)} 中有 ${span(ms)} 服务中断。`,
+    withoutService: (ms, ofMs) => `${formatRoundedMs(ofMs)} 中有 ${formatRoundedMs(ms)} 服务中断。`,
     noDelivery: '没有正在运行的 changefeed 或视图。',
     allJudged: '没有遗漏。',
     troubles: {
       broken: '此前已违反了一项保证。',
-      clientStopped: (sinceMs) => `一个客户端从 ${span(sinceMs)} 起已停止。`,
-      stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${span(sinceMs)} 起中断。`,
-      locked: (key, sinceMs) => `有写入从 ${span(sinceMs)} 起等待“${key}”上的锁。`,
+      clientStopped: (sinceMs) => `一个客户端从 ${formatRoundedMs(sinceMs)} 起已停止。`,
+      stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${formatRoundedMs(sinceMs)} 起中断。`,
+      locked: (key, sinceMs) => `有写入从 ${formatRoundedMs(sinceMs)} 起等待“${key}”上的锁。`,
       failed: (writes) => `整个运行中已有 ${count(writes)} 次写入失败或超时。`,
       readers: (first, readers, sinceMs, hasFailed) =>
-        `${readers === 1 ? `读客户端“${first}”从 ${span(sinceMs)} 起没有得到响应` : `${readers} 个读客户端得不到响应，最早的从 ${span(sinceMs)} 起`}${hasFailed ? '，并且已有读失败' : ''}。`,
+        `${readers === 1 ? `读客户端“${first}”从 ${formatRoundedMs(sinceMs)} 起没有得到响应` : `${readers} 个读客户端得不到响应，最早的从 ${formatRoundedMs(sinceMs)} 起`}${hasFailed ? '，并且已有读失败' : ''}。`,
       changefeedBehind: (id) => `changefeed ${id} 已经落后。`,
       changefeedFailed: (id) => `changefeed ${id} 已失败。`,
       views: (views) => `${count(views)} 个视图已经落后。`,
@@ -50,11 +50,11 @@ export const outcome: Said<typeof english> = {
     lockWait: '等待锁',
   },
   difference: {
-    withoutService: (ms, otherMs) => `服务中断 ${span(ms)}，而不是 ${span(otherMs)}`,
+    withoutService: (ms, otherMs) => `服务中断 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     failedWrites: (failed, other) => `${count(failed)} 次写入失败，而不是 ${count(other)} 次`,
-    usualLatency: (ms, otherMs) => `写入通常耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
-    latency: (ms, otherMs) => `写入平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
-    lag: (id, ms, otherMs) => `${id} 最多落后 ${span(ms)}，而不是 ${span(otherMs)}`,
+    usualLatency: (ms, otherMs) => `写入通常耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+    latency: (ms, otherMs) => `写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+    lag: (id, ms, otherMs) => `${id} 最多落后 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     lost: (lost, other) => `丢失 ${count(lost)} 个已确认的变更，而不是 ${count(other)} 个`,
     violation: (check, many, other) => {
       if (many === 0) return `${check} 不再被违反`;

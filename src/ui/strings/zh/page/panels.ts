@@ -1,7 +1,7 @@
 import type { panels as english } from '../../en/panels.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const panels: Said<typeof english> = {
+export const panels: TranslationOf<typeof english> = {
   inspector: {
     run: '关于这次运行',
     cause: 'checkpoint 卡在哪里',

@@ -1,7 +1,7 @@
 import type { pictures as english } from '../../en/pictures.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const pictures: Said<typeof english> = {
+export const pictures: TranslationOf<typeof english> = {
   pictures: {
     cluster: '各 store 及其副本',
     views: '各视图的数据延迟',

@@ -1,8 +1,8 @@
 import type { PublishedId } from '../../../../scenario/published/rows.ts';
-import type { published as english, RowWords } from '../../en/published.ts';
-import type { Said } from '../../said.ts';
+import type { published as english, PublishedRowText } from '../../en/published.ts';
+import type { TranslationOf } from '../../said.ts';
 
-const ROWS: Readonly<Record<PublishedId, RowWords>> = {
+const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   'store-killed': { title: '一个 store 被强制终止', published: '约 15 s 没有 I/O' },
   'leader-transfer': { title: '迁移一个 leader', published: '选举用时 1 ms 和 9 ms' },
   'follower-read': { title: 'Follower Read，到 PD 和 leader 的往返为 100 ms', published: '200 ms' },
@@ -52,7 +52,7 @@ const ROWS: Readonly<Record<PublishedId, RowWords>> = {
   },
 };
 
-export const published: Said<typeof english> = {
+export const published: TranslationOf<typeof english> = {
   published: {
     title: '公开数据与模拟结果',
     intro:

@@ -1,8 +1,8 @@
 import type { reads as english } from '../../en/reads.ts';
-import { brief, decimal, seconds } from '../../format.ts';
-import type { Said } from '../../said.ts';
+import { briefDuration, decimal, seconds } from '../../format.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const reads: Said<typeof english> = {
+export const reads: TranslationOf<typeof english> = {
   reads: {
     readers: '读请求',
     names: {
@@ -42,7 +42,7 @@ export const reads: Said<typeof english> = {
       asksPd: '向 PD 取时间戳',
       asksRoute: '向 PD 查 Region',
       readIndex: '请求 read index',
-      safeUpTo: (us) => `${brief(us)} 前的可读`,
+      safeUpTo: (us) => `${briefDuration(us)} 前的可读`,
       notReady: 'DataIsNotReady',
       tooOld: '低于 GC safe point',
       locked: '遇到锁',

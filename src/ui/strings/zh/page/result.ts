@@ -1,9 +1,9 @@
-import { brief, count, tenths } from '../../format.ts';
-import { LEADERS_MAX } from '../../en/result.ts';
+import { briefDuration, count, secondsWithTenths } from '../../format.ts';
+import { NAMED_LEADERS_MAX } from '../../en/result.ts';
 import type { result as english } from '../../en/result.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const result: Said<typeof english> = {
+export const result: TranslationOf<typeof english> = {
   result: {
     title: '结果',
     next: (title) => `下一个：${title}`,
@@ -30,16 +30,16 @@ export const result: Said<typeof english> = {
       `账户总额为 ${sum}${expected === null || expected === sum ? '' : `，而不是 ${expected}`}`,
     lost: (lost, torn) => `丢失 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个只同步了一部分`}`,
     lagPeak: (worstUs, recoveredInUs) =>
-      `同步延迟达到 ${tenths(worstUs)}${recoveredInUs === null ? '' : `，${tenths(recoveredInUs)} 后恢复`}。`,
+      `同步延迟达到 ${secondsWithTenths(worstUs)}${recoveredInUs === null ? '' : `，${secondsWithTenths(recoveredInUs)} 后恢复`}。`,
     lagWithoutPeak: (worstUs, usualUs) =>
-      `同步延迟最多为 ${tenths(worstUs)}${tenths(usualUs) === tenths(worstUs) ? '' : `，中位数为 ${tenths(usualUs)}`}。`,
+      `同步延迟最多为 ${secondsWithTenths(worstUs)}${secondsWithTenths(usualUs) === secondsWithTenths(worstUs) ? '' : `，中位数为 ${secondsWithTenths(usualUs)}`}。`,
     read: (key, value, isNewest) =>
       `对 ${key} 的最后一次读取${value === null ? '没有读到值' : `返回“${value}”`}${isNewest ? '，即最新的已确认值' : ''}。`,
     merges: (committed, rolledBack) => `${committed} 次合并已提交，${rolledBack} 次已回滚。`,
     leaders: (region, wins, failed) => {
       const led = wins.map(({ store, term }) => `store ${store}（任期 ${term}）`).join('、');
       const several =
-        wins.length > LEADERS_MAX ? `选出了 ${wins.length} 次 leader` : `的 leader 依次是 ${led}`;
+        wins.length > NAMED_LEADERS_MAX ? `选出了 ${wins.length} 次 leader` : `的 leader 依次是 ${led}`;
       return `Region ${region} ${wins.length === 1 ? `只有过一个 leader：${led}` : several}${failed === 0 ? '' : `；${failed} 次选举没有选出 leader`}。`;
     },
     lock: (taken, shared) =>
@@ -47,15 +47,15 @@ export const result: Said<typeof english> = {
     batch: (key, values, read) =>
       `同一批请求向 key ${key} 依次写入${values.map((value) => `“${value}”`).join('、')}，随后的读请求${read === null ? '没有读到值' : `返回“${read}”`}。`,
     readers: (readers) =>
-      `读延迟的中位数：${readers.map(({ id, medianUs }) => `“${id}” ${brief(medianUs)}`).join('，')}。`,
+      `读延迟的中位数：${readers.map(({ id, medianUs }) => `“${id}” ${briefDuration(medianUs)}`).join('，')}。`,
     alerts: (fired, rules) =>
       fired.length === 0
         ? `${rules} 条告警规则都没有触发。`
-        : `${rules} 条告警规则中有 ${fired.length} 条触发：${fired.map(({ alert, at }) => `${alert}（${tenths(at)}）`).join('、')}。`,
+        : `${rules} 条告警规则中有 ${fired.length} 条触发：${fired.map(({ alert, at }) => `${alert}（${secondsWithTenths(at)}）`).join('、')}。`,
     joins: (joins) =>
       `这个 join ${joins.map(({ policy, epochs }) => `在“${policy}”下读 epoch ${epochs.join(' 与 ')}`).join('，')}。`,
     pdLeaders: (members) =>
-      members.length > LEADERS_MAX
+      members.length > NAMED_LEADERS_MAX
         ? `PD 选出了 ${members.length} 次 leader。`
         : `PD 的 leader 依次是 ${members.join('、')}。`,
     log: (stores, entry) => `${stores} 个运行中的副本均已确认日志提交到第 ${entry} 条`,

@@ -1,7 +1,7 @@
 import type { share as english } from '../../en/share.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const share: Said<typeof english> = {
+export const share: TranslationOf<typeof english> = {
   share: {
     open: '分享与保存',
     notJson: (name, why) => `${name} 不是场景文档：${why}`,

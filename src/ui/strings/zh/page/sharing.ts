@@ -1,7 +1,7 @@
 import type { sharing as english } from '../../en/sharing.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const sharing: Said<typeof english> = {
+export const sharing: TranslationOf<typeof english> = {
   sharing: {
     embedView: '嵌入框显示的内容',
     views: { story: '整个故事', map: '可用区与 capture', tide: '水位图', sorter: 'Sorter', latency: '图表' },

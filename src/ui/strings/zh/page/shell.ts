@@ -1,7 +1,7 @@
 import type { shell as english } from '../../en/shell.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const shell: Said<typeof english> = {
+export const shell: TranslationOf<typeof english> = {
   app: {
     name: 'Raftide',
     tagline: 'TiKV 与 TiCDC 模拟器',

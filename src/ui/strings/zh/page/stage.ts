@@ -1,6 +1,6 @@
-import { brief, count as grouped, tenths } from '../../format.ts';
+import { briefDuration, count as grouped, secondsWithTenths } from '../../format.ts';
 import type { stage as english } from '../../en/stage.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
 const MESSAGES: Readonly<Record<string, string>> = {
   append: '追加',
@@ -16,7 +16,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   MsgTransferLeader: '能接任吗？',
 };
 
-export const stage: Said<typeof english> = {
+export const stage: TranslationOf<typeof english> = {
   screen: '故事',
   fullScreen: '全屏',
   captions: '字幕',
@@ -71,8 +71,8 @@ export const stage: Said<typeof english> = {
     checkpointMeans: '此前均已同步',
     sinks: '每个点是一次写入，越早越靠下。',
     hereNow: '当前位置',
-    stuck: (us) => `停在 ${tenths(us)} 前`,
-    lagReached: (us) => `同步延迟曾达 ${tenths(us)}`,
+    stuck: (us) => `停在 ${secondsWithTenths(us)} 前`,
+    lagReached: (us) => `同步延迟曾达 ${secondsWithTenths(us)}`,
     owner: 'owner',
     range: (from, to) => `${from === '−∞' ? '(' : '['}${from},${to})`,
     span: {
@@ -87,9 +87,9 @@ export const stage: Said<typeof english> = {
     changefeeds: 'Changefeed',
     secondCluster: '下游',
     firstCluster: '上游',
-    behind: (us) => `落后 ${tenths(us)}`,
+    behind: (us) => `落后 ${secondsWithTenths(us)}`,
     rawKvAdds: (cachedUs, safeUs) =>
-      `：含 RawKV 的时间戳缓存 ${tenths(cachedUs)} 和安全间隔 ${tenths(safeUs)}`,
+      `：含 RawKV 的时间戳缓存 ${secondsWithTenths(cachedUs)} 和安全间隔 ${secondsWithTenths(safeUs)}`,
     behindMeans: '：checkpoint 前的写入均已同步',
     wrongKeys: (keys) => `，checkpoint 之前有 ${keys} 个 key 不正确`,
     overtakenKeys: (keys) => `，${keys} 个 key 落后更多：扫描跳过了旧版本`,
@@ -98,8 +98,8 @@ export const stage: Said<typeof english> = {
     startingMeans: '：changefeed 还没有 checkpoint',
     finished: '已完成',
     noChangefeed: '没有 changefeed',
-    lost: (us) => `丢失 ${brief(us)}`,
-    missing: (us) => `缺少 ${brief(us)}`,
+    lost: (us) => `丢失 ${briefDuration(us)}`,
+    missing: (us) => `缺少 ${briefDuration(us)}`,
     noTimestamps: '时间戳用尽',
     lostMeans: (lost, torn) => `：缺少 ${lost} 个事务${torn === 0 ? '' : `，${torn} 个不完整`}`,
   },
@@ -118,8 +118,8 @@ export const stage: Said<typeof english> = {
     failed: '失败',
     now: '现在',
     noWrites: '没有写入',
-    testWrite: (action, us) => `${action}，测试写入：${brief(us)}`,
-    thisWrite: (us) => `这次写入：${brief(us)}`,
+    testWrite: (action, us) => `${action}，测试写入：${briefDuration(us)}`,
+    thisWrite: (us) => `这次写入：${briefDuration(us)}`,
     of: (changefeed, cause) => `${changefeed}：${cause}`,
     explainSlowest: '解释最慢的写入',
     explainLag: '解释最大的同步延迟',
@@ -129,10 +129,10 @@ export const stage: Said<typeof english> = {
     },
     timeline: '时间轴',
     described: (moment, medianUs) =>
-      medianUs === null ? moment : `${moment}；写入延迟中位数 ${brief(medianUs)}`,
+      medianUs === null ? moment : `${moment}；写入延迟中位数 ${briefDuration(medianUs)}`,
   },
   table: {
-    first: (us) => `最初 ${tenths(us)} 内`,
+    first: (us) => `最初 ${secondsWithTenths(us)} 内`,
     heads: (isMine, clicks) => (isMine ? `你的${clicks === 1 ? '' : ` ${clicks} 次`}操作之后` : '发生之后'),
     with: '有',
     without: '无',
@@ -201,7 +201,7 @@ export const stage: Said<typeof english> = {
     },
     why: {
       ended: '运行已结束',
-      backAt: (us) => `回到 ${tenths(us)}`,
+      backAt: (us) => `回到 ${secondsWithTenths(us)}`,
       noRegion: '没有 Region',
       noLeader: (id) => `${id} 没有 leader`,
       noPd: 'PD 没有 leader',
@@ -231,11 +231,11 @@ export const stage: Said<typeof english> = {
       restarting: (view) => `${view} 正在重启`,
     },
     wentBack: {
-      disaster: (us) => `集群已丢失，运行已回到灾难之前的 ${tenths(us)}。`,
-      recovery: (us) => `运行已回到第一次恢复之前的 ${tenths(us)}。`,
-      ended: (us) => `运行已结束，已回到灾难之后的 ${tenths(us)}。`,
-      violation: (us) => `运行因检查失败而停止，已回到 ${tenths(us)}。`,
-      limit: (us) => `运行已达上限，已回到 ${tenths(us)}。`,
+      disaster: (us) => `集群已丢失，运行已回到灾难之前的 ${secondsWithTenths(us)}。`,
+      recovery: (us) => `运行已回到第一次恢复之前的 ${secondsWithTenths(us)}。`,
+      ended: (us) => `运行已结束，已回到灾难之后的 ${secondsWithTenths(us)}。`,
+      violation: (us) => `运行因检查失败而停止，已回到 ${secondsWithTenths(us)}。`,
+      limit: (us) => `运行已达上限，已回到 ${secondsWithTenths(us)}。`,
     },
     cannot: (verb, why) => `现在无法${verb}：${why}。`,
     more: '更多',

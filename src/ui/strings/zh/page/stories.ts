@@ -1,7 +1,7 @@
 import type { stories as english } from '../../en/stories.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const stories: Said<typeof english> = {
+export const stories: TranslationOf<typeof english> = {
   stories: {
     title: '讲解与故事',
     current: '当前',

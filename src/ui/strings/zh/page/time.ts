@@ -1,7 +1,7 @@
 import type { time as english } from '../../en/time.ts';
-import type { Said } from '../../said.ts';
+import type { TranslationOf } from '../../said.ts';
 
-export const time: Said<typeof english> = {
+export const time: TranslationOf<typeof english> = {
   timeline: {
     back: '后退',
     nextEvent: '下一事件',

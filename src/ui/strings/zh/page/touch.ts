@@ -1,7 +1,7 @@
 import type { RaftMessageContent } from '../../../../model/journal.ts';
-import type { touch as english } from '../../en/touch.ts';
-import { brief, shortTs } from '../../format.ts';
-import type { Said } from '../../said.ts';
+import type { interactions as english } from '../../en/touch.ts';
+import { briefDuration, shortTs } from '../../format.ts';
+import type { TranslationOf } from '../../said.ts';
 import { marked } from '../../marked.ts';
 
 const append = ({ index, entries, commit }: RaftMessageContent) =>
@@ -45,7 +45,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
   MsgTransferLeader: () => '准备迁移 leader。',
 };
 
-export const touch: Said<typeof english> = {
+export const interactions: TranslationOf<typeof english> = {
   arrow: {
     name: (label, from, to) => `${from} 发给 ${to} 的${NOUNS[label] ?? ` ${label}`}`,
     content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
@@ -55,14 +55,14 @@ export const touch: Said<typeof english> = {
     drop: '丢弃',
     delay: (time) => `延迟 ${time}`,
     dropped: (name) => `丢弃了 ${name}`,
-    delayed: (name, us) => `把 ${name}延迟了 ${brief(us)}`,
+    delayed: (name, us) => `把 ${name}延迟了 ${briefDuration(us)}`,
     open: '目前还没有重发。',
     ends: {
-      arrived: (_by, us) => `消息在 ${brief(us)} 后送达。`,
-      resent: (by, us) => `${brief(us)} 后，${by} 重发了这些日志。`,
-      superseded: (_by, us) => `${brief(us)} 后，后续消息补齐了内容。`,
+      arrived: (_by, us) => `消息在 ${briefDuration(us)} 后送达。`,
+      resent: (by, us) => `${briefDuration(us)} 后，${by} 重发了这些日志。`,
+      superseded: (_by, us) => `${briefDuration(us)} 后，后续消息补齐了内容。`,
       won: (by) => `其余选票已足够让 ${by} 当选。`,
-      elected: (by, us) => `于是重新选举，${by} 在 ${brief(us)} 后当选。`,
+      elected: (by, us) => `于是重新选举，${by} 在 ${briefDuration(us)} 后当选。`,
     },
     steps: {
       dropped: '已丢弃',
@@ -77,13 +77,13 @@ export const touch: Said<typeof english> = {
   },
   ownWrite: {
     answered: (ts) => `写入成功，时间戳为 ${shortTs(ts)}。`,
-    copied: (us) => `${brief(us)} 后同步到下游。`,
+    copied: (us) => `${briefDuration(us)} 后同步到下游。`,
     stampedAgain: '重新获得时间戳',
     waits: (cause) => `等待中：${cause}`,
     failed: '写入失败',
   },
   slowStore: {
-    tooMild: (limitUs) => `磁盘写入耗时达到 ${brief(limitUs)}，PD 才会处理。`,
+    tooMild: (limitUs) => `磁盘写入耗时达到 ${briefDuration(limitUs)}，PD 才会处理。`,
     change: '修改延迟…',
     isOff: 'evict-slow-store 未开启，PD 不会迁走 leader。',
     switchOn: '开启',

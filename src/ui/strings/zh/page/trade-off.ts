@@ -1,7 +1,7 @@
-import type { Contrast, tradeOff as english } from '../../en/trade-off.ts';
-import type { Said } from '../../said.ts';
+import type { MetricComparison, tradeOff as english } from '../../en/trade-off.ts';
+import type { TranslationOf } from '../../said.ts';
 
-function clause({ name, own, other, ownLine, otherLine, sign }: Contrast): string {
+function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison): string {
   if (other === '') return `${name}为 ${own}${ownLine && `（${ownLine}）`}`;
   return sign === 0
     ? `两者的${name}都约为 ${own}`
@@ -10,9 +10,10 @@ function clause({ name, own, other, ownLine, otherLine, sign }: Contrast): strin
 
 const progressOf = (id: string) => (id === '' ? '恢复点' : `${id} 的 checkpoint `);
 
-const against = ({ own, other }: Contrast) => (own === other ? `均为 ${own}` : `分别为 ${own} 和 ${other}`);
+const against = ({ own, other }: MetricComparison) =>
+  own === other ? `均为 ${own}` : `分别为 ${own} 和 ${other}`;
 
-export const tradeOff: Said<typeof english> = {
+export const tradeOff: TranslationOf<typeof english> = {
   tradeOff: {
     axis: '图表的横轴',
     overTime: '按时间',

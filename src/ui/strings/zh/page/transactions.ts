@@ -1,13 +1,13 @@
 import type { transactions as english } from '../../en/transactions.ts';
-import { brief, bytes, count } from '../../format.ts';
-import type { Said } from '../../said.ts';
+import { briefDuration, bytes, count } from '../../format.ts';
+import type { TranslationOf } from '../../said.ts';
 import { marked } from '../../marked.ts';
 
 const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `账户 ${first}` : `账户 ${first} 至 ${first + rows - 1}`;
 
-export const transactions: Said<typeof english> = {
+export const transactions: TranslationOf<typeof english> = {
   txn: {
     spoken: (name) => `事务 ${name}`,
     quoted: (name) => `“${name}”`,
@@ -26,7 +26,7 @@ export const transactions: Said<typeof english> = {
       begins: '正在开始',
       reads: '正在读',
       locks: '正在加锁',
-      idle: (us) => `已开启 ${brief(us)}，空闲`,
+      idle: (us) => `已开启 ${briefDuration(us)}，空闲`,
       waits: (row) => `等待${row}`,
       deadlock: '死锁，失败',
       commits: '正在提交',
@@ -54,7 +54,7 @@ export const transactions: Said<typeof english> = {
     },
     tide: {
       cannotPass: (owner) => `水位受阻于 ${owner}`,
-      heldFor: (us) => `已阻塞 ${brief(us)}`,
+      heldFor: (us) => `已阻塞 ${briefDuration(us)}`,
       by: (locks, owner) => `${owner} 的 ${count(locks)} 个 prewrite 锁`,
       byShort: (owner) => `${owner} 的锁`,
       passed: (owner) => ['水位已越过', `${owner} 的锁。`],
@@ -111,9 +111,13 @@ export const transactions: Said<typeof english> = {
       now: '现在',
       heartbeats: '心跳',
       locks: (rows) => [`悲观锁：仅写${rows === 1 ? '这一行' : '这些行'}的事务等待`, '悲观锁', '锁'],
-      waits: (owner, us) => [`等待 ${owner}，${brief(us)}`, `等待 ${brief(us)}`, '等待'],
-      holds: (us) => [`prewrite 锁阻塞水位，${brief(us)}`, `阻塞水位，${brief(us)}`, brief(us)],
-      delivery: (us) => [`到 sink，${brief(us)}`, '到 sink', 'sink'],
+      waits: (owner, us) => [`等待 ${owner}，${briefDuration(us)}`, `等待 ${briefDuration(us)}`, '等待'],
+      holds: (us) => [
+        `prewrite 锁阻塞水位，${briefDuration(us)}`,
+        `阻塞水位，${briefDuration(us)}`,
+        briefDuration(us),
+      ],
+      delivery: (us) => [`到 sink，${briefDuration(us)}`, '到 sink', 'sink'],
       ahead: ['提交', '水位', 'sink'],
       lost: '锁丢失',
     },
@@ -135,11 +139,11 @@ export const transactions: Said<typeof english> = {
       failed: '失败',
     },
     answered: {
-      locked: (us) => `${brief(us)} 后加锁成功。`,
+      locked: (us) => `${briefDuration(us)} 后加锁成功。`,
       committed: (us, protocol) =>
-        `事务在 ${brief(us)} 后提交${protocol === null ? '' : `，采用${protocol}`}。`,
-      rolledBack: (us) => `用时 ${brief(us)}。`,
-      failed: (us, error) => `事务在 ${brief(us)} 后失败：${error}。`,
+        `事务在 ${briefDuration(us)} 后提交${protocol === null ? '' : `，采用${protocol}`}。`,
+      rolledBack: (us) => `用时 ${briefDuration(us)}。`,
+      failed: (us, error) => `事务在 ${briefDuration(us)} 后失败：${error}。`,
     },
     fate: {
       split: (n) => `内存中的 ${count(n)} 个锁随 key 进入新 Region。`,
@@ -150,17 +154,17 @@ export const transactions: Said<typeof english> = {
     },
     result: {
       delivered: (txn, tookUs, laterUs) =>
-        `“${txn}”用 ${brief(tookUs)} 提交，MySQL 在 ${brief(laterUs)} 后收到。`,
+        `“${txn}”用 ${briefDuration(tookUs)} 提交，MySQL 在 ${briefDuration(laterUs)} 后收到。`,
       held: (txn, rows, openUs, heldUs) =>
-        `“${txn}”有 ${count(rows)} 行，开启了 ${brief(openUs)}，${heldUs === 0 ? '从未阻塞水位' : `阻塞水位 ${brief(heldUs)}`}。`,
-      victim: (txn, us) => `“${txn}”造成了循环等待，在 ${brief(us)} 内被回滚。`,
-      survivor: (txn, us) => `“${txn}”等待 ${brief(us)} 后提交。`,
+        `“${txn}”有 ${count(rows)} 行，开启了 ${briefDuration(openUs)}，${heldUs === 0 ? '从未阻塞水位' : `阻塞水位 ${briefDuration(heldUs)}`}。`,
+      victim: (txn, us) => `“${txn}”造成了循环等待，在 ${briefDuration(us)} 内被回滚。`,
+      survivor: (txn, us) => `“${txn}”等待 ${briefDuration(us)} 后提交。`,
       kept: (txn, kept, locks, waiters, us) =>
-        `“${txn}”的 ${locks} 个锁保住了 ${kept} 个，${waiters} 个事务为此至少等待了 ${brief(us)}。`,
+        `“${txn}”的 ${locks} 个锁保住了 ${kept} 个，${waiters} 个事务为此至少等待了 ${briefDuration(us)}。`,
       lost: (txn, locks, error) =>
         `“${txn}”丢失了 ${locks} 个锁，${error === null ? '仍然提交了' : `以 ${error} 失败`}。`,
       pieces: (database, rows, pieces, us) =>
-        `${database} ${pieces === 1 ? '用一个事务' : `在 ${brief(us)} 内分 ${pieces} 批`}收到这 ${count(rows)} 行。`,
+        `${database} ${pieces === 1 ? '用一个事务' : `在 ${briefDuration(us)} 内分 ${pieces} 批`}收到这 ${count(rows)} 行。`,
     },
   },
 };

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const PLACED_IN_C = 'span 是随机分配的，脚本先确保中间的 span 在 capture C 上。';
 
@@ -326,4 +326,4 @@ export const CAPTURE = {
       healed: '网络恢复。store 1 得知新任期后，会向 capture 返回 NotLeader。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const START = '10 个账户互相转账，2 个 capture 各把 5 个账户同步到下游集群。';
 const POINT = '到达 syncpoint：changefeed 暂缓后续变更，等之前的全部写完，再把上下游的时间戳记录到下游。';
@@ -146,4 +146,4 @@ export const DISASTERS = {
       equal: '上下游恢复一致。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const FIRST = {
   'a-store-dies': {
@@ -88,4 +88,4 @@ export const FIRST = {
       drained: '上下游一致。可以关闭一条规则再运行一次。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -12,11 +12,11 @@ import { TIMESTAMPS } from './timestamps.ts';
 import { TROUBLE } from './trouble.ts';
 import { TXN } from './txn.ts';
 import { ZONES } from './zones.ts';
-import type { StoryWords } from './words.ts';
+import type { StoryTranslation } from './words.ts';
 import { STREAMING } from './streaming.ts';
 
 /** The Chinese text of each story, by the story's id. Each section of the library has its own file. */
-export const STORIES_ZH: Readonly<Record<StoryId, StoryWords>> = {
+export const STORIES_ZH: Readonly<Record<StoryId, StoryTranslation>> = {
   ...CAPTURE,
   ...DISASTERS,
   ...FIRST,

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const COMPARED = '逐个 key 比对上下游，每个值都必须是 v + 1。';
 
@@ -71,4 +71,4 @@ export const RAWKV = {
       drained: COMPARED,
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

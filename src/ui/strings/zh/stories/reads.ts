@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const READS = {
   'reads-three-ways': {
@@ -80,4 +80,4 @@ export const READS = {
       'too-old': '客户端改读 5 秒前的数据，早于 safe point，于是丢弃结果并报 9006 错误。可以关闭规则试试。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const LATE_ORDER = 'store 1 通知 store 3 接任，但链路很慢，消息被延迟。';
 
@@ -362,4 +362,4 @@ export const REGIONS = {
       asked: '客户端从 store 1 读取。store 1 向其他副本确认 leader 身份，没有收到响应。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const SCALE = {
   large: {
@@ -23,4 +23,4 @@ export const SCALE = {
       asleep: '空闲的 Region 进入静默状态，心跳停止。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const ROLES = 'capture-a 是 owner，负责执行 DDL；capture-b 负责写入数据。';
 
@@ -121,4 +121,4 @@ export const SCHEMAS = {
       drained: '每条消息的列都与其 commit ts 时的表结构一致。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const STREAMING = {
   'ckpt-whole-way': {
@@ -143,4 +143,4 @@ export const STREAMING = {
       fail: '让一个 actor 出错，看看哪些视图会重启。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

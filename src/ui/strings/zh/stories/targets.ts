@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const TARGETS = {
   'mq-consumer': {
@@ -133,4 +133,4 @@ export const TARGETS = {
       drained: '另一个 capture 读取索引，接着写下一个文件。部分变更出现在两个文件中，消费者需要去重。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 即将与 PD 断连，缓存的时间戳会逐渐过时。';
 const FIRST_WRITE = 'store 1 为 key a 的第一次写入分配时间戳，并返回成功。';
@@ -268,4 +268,4 @@ export const TIMESTAMPS = {
       back: '缓存用完之前，PD 已恢复。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

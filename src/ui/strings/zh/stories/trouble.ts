@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const TROUBLE = {
   'nemesis-tikv': {
@@ -12,4 +12,4 @@ export const TROUBLE = {
       finished: '负载结束。无论发生过什么故障，所有变更都必须同步到下游。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const TXN = {
   'txn-bank': {
@@ -211,4 +211,4 @@ export const TXN = {
       drained: '每笔转账都原子地同步到了下游。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

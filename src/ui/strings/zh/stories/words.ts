@@ -1,6 +1,6 @@
 import type { StoryId } from '../../../../scenario/library/catalogue.ts';
 
-export interface StoryWords {
+export interface StoryTranslation {
   /**
    * A hash of the English title, summary and captions that were translated. After the English changes, `index.test.ts` prints the new
    * value.
@@ -17,4 +17,4 @@ export interface StoryWords {
  * The translated stories of one file. Use it with `satisfies`, which keeps the keys, so that the type check of `index.ts` finds a missing
  * story.
  */
-export type SomeStories = Partial<Record<StoryId, StoryWords>>;
+export type StoryTranslations = Partial<Record<StoryId, StoryTranslation>>;

@@ -1,4 +1,4 @@
-import type { SomeStories } from './words.ts';
+import type { StoryTranslations } from './words.ts';
 
 export const ZONES = {
   'fr-three-az-learners': {
@@ -115,4 +115,4 @@ export const ZONES = {
       asked: '其余 3 个副本构成多数派，所有已确认的写入都必须还在。',
     },
   },
-} satisfies SomeStories;
+} satisfies StoryTranslations;

@@ -1,7 +1,7 @@
 import { formatDuration, US_PER_S } from '../../../../model/time.ts';
 import type { ActionSentences } from '../../../../model/actions/index.ts';
 import type { ReadPolicy } from '../../../../model/reads.ts';
-import { staleness } from '../../../../model/words/amounts.ts';
+import { formatStaleness } from '../../../../model/words/amounts.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
@@ -68,8 +68,8 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.read': (reader, key, store) =>
     `让读客户端 ${reader} ${store === null ? '' : `从 store ${store} `}读 ${JSON.stringify(key)}`,
   'as-of.present': '当前的数据',
-  'as-of.past': (us) => ` ${staleness(us)} 之前的数据`,
-  'as-of.within': (us) => `至多 ${staleness(us)} 之前的数据`,
+  'as-of.past': (us) => ` ${formatStaleness(us)} 之前的数据`,
+  'as-of.within': (us) => `至多 ${formatStaleness(us)} 之前的数据`,
   'as-of.bounded': '延迟有界的数据',
   'as-of.exact': '延迟固定的数据',
 

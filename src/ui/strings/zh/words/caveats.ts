@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../../../model/time.ts';
-import { span } from '../../../../model/words/amounts.ts';
+import { formatRoundedMs } from '../../../../model/words/amounts.ts';
 import type { CaveatSentences } from '../../../../model/words/caveats.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
@@ -33,9 +33,9 @@ export const caveatsZh: WordsFor<CaveatSentences> = {
   'unjudged.unfinished': (changefeed, changes) =>
     `changefeed ${changefeed} 尚未同步最后 ${changes} 个变更，下游数据只校验到 checkpoint 为止`,
   'unjudged.memory': (atUs, untilUs) =>
-    `内存用量达到上限，运行在 ${span(atUs / US_PER_MS)} 时停止（原定 ${span(untilUs / US_PER_MS)}）`,
+    `内存用量达到上限，运行在 ${formatRoundedMs(atUs / US_PER_MS)} 时停止（原定 ${formatRoundedMs(untilUs / US_PER_MS)}）`,
   'unjudged.script': (commands, firstUs) =>
-    `运行已停止，脚本中从 ${span(firstUs / US_PER_MS)} 起的 ${commands} 条命令没有执行`,
+    `运行已停止，脚本中从 ${formatRoundedMs(firstUs / US_PER_MS)} 起的 ${commands} 条命令没有执行`,
   'unjudged.gave-up': (why) => `恢复已放弃：${why}`,
   'unjudged.refused': (action, why) => `命令 ${action} 被拒绝：${why}`,
   'unjudged.recovering': '恢复没有结束',

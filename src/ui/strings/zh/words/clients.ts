@@ -1,9 +1,9 @@
 import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
 import type { ClientSentences } from '../../../../model/words/clients.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
-import type { ReadWay } from '../../../../model/reads.ts';
+import type { ReadMethod } from '../../../../model/reads.ts';
 
-export const WAYS: Readonly<Record<ReadWay, string>> = {
+export const READ_METHODS_ZH: Readonly<Record<ReadMethod, string>> = {
   lease: 'leader 凭租约读',
   readIndex: 'leader 经 read index 读',
   follower: 'Follower Read',
@@ -11,7 +11,7 @@ export const WAYS: Readonly<Record<ReadWay, string>> = {
 };
 
 /** The Chinese names of the commit protocols. */
-export const PROTOCOLS = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
+export const COMMIT_PROTOCOLS_ZH = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
 
 export const clientsZh: WordsFor<ClientSentences> = {
   'failure.timed-out': '超时',
@@ -63,13 +63,15 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${formatTs(ts)}`,
   'answer.not-found': (ts) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${formatTs(ts)}`),
   'answer.served': (value, readTs, store, way) =>
-    `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${WAYS[way]}）`,
+    `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${READ_METHODS_ZH[way]}）`,
   'answer.swapped': (ts) => `已交换，版本 ${formatTs(ts)}`,
   'answer.not-swapped': (value) => `未交换：当前值是 ${value === null ? '空' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
   'answer.txn-committed': (commitTs, protocol) =>
-    protocol === null ? '成功，无需写入' : `已在 ${formatTs(commitTs)} 提交（${PROTOCOLS[protocol]}）`,
+    protocol === null
+      ? '成功，无需写入'
+      : `已在 ${formatTs(commitTs)} 提交（${COMMIT_PROTOCOLS_ZH[protocol]}）`,
   'answer.txn-rolled-back': '已回滚',
   'answer.txn-failed': (error) => `${error}：事务已回滚`,
   'answer.txn-skipped': (txn) => `已跳过：事务 ${txn} 已经结束`,

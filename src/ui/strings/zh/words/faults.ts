@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../../model/time.ts';
-import type { FaultSentences, Ways } from '../../../../model/words/faults.ts';
+import type { FaultSentences, LinkDirections } from '../../../../model/words/faults.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** The Chinese names of the kinds of write that a fault can affect. */
@@ -25,7 +25,7 @@ export const faultsZh: WordsFor<FaultSentences> = {
     `${process} 的 ${lane} worker ${region === 0 ? '' : `对 Region ${region} `}卡住`,
 };
 
-function link(from: string, to: string, ways: Ways): string {
+function link(from: string, to: string, ways: LinkDirections): string {
   return `${place(from)} ${ways === 'one' ? '→' : '↔'} ${place(to)}`;
 }
 

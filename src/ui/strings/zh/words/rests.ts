@@ -1,9 +1,9 @@
 import { formatDuration } from '../../../../model/time.ts';
-import type { RestSentences } from '../../../../model/words/rests.ts';
+import type { PdIdleSentences } from '../../../../model/words/rests.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons why a PD scheduler is idle. */
-export const restsZh: WordsFor<RestSentences> = {
+export const restsZh: WordsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} 已关闭`,
   'rest.busy': (region) => `Region ${region} 有 operator 正在进行`,
   'rest.schedule-limit': (setting, limit) => `正在进行的 operator 已达 ${setting} 的上限 ${limit}`,

@@ -5,12 +5,12 @@ import type { WordsFor } from '../../../../../model/words/statement.ts';
 import type {
   CaptureViolations,
   DifferenceSentences,
-  InsteadSentences,
+  DownstreamFindingSentences,
   SubscriptionStates,
 } from '../../../../../model/words/violations/capture.ts';
 
 export const captureZh: WordsFor<
-  CaptureViolations & SubscriptionStates & InsteadSentences & DifferenceSentences
+  CaptureViolations & SubscriptionStates & DownstreamFindingSentences & DifferenceSentences
 > = {
   'resolved-ts-safety.late-write': (region, key, ts, store, publisher, resolved, published, at) =>
     `Region ${region}：store ${publisher} 已在 ${formatMoment(at)} 为 Region ${published} 发布 resolved ts ${formatTs(resolved)}，之后 key ${key} 上时间戳为 ${formatTs(ts)} 的写入才在 store ${store} 生效`,
