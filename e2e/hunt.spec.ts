@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import type { HuntReport } from '../src/cli/hunt/report.ts';
-import { COVERAGE_POINT_IDS } from '../src/model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../src/model/coverage-points.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { expect, expectWorkersAtRest, freshTest, open, openMenu, openTool, seek, test } from './helpers.ts';

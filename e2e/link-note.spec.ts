@@ -1,6 +1,6 @@
 import { RELEASE } from '../src/model/release.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
-import { fingerprintSteps } from '../src/scenario/link/run-print.ts';
+import { fingerprintSteps } from '../src/scenario/link/fingerprint.ts';
 import { firstLight } from '../src/scenario/library/first-light.ts';
 import { expect, freshTest, open, seek, test } from './helpers.ts';
 

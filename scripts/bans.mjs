@@ -195,7 +195,7 @@ const RAW_MATERIAL = new Map([
   ['checkpointLagUs', []],
   ['checkpointLagMs', []],
   // What servers say of themselves is no cause. Scripts still get it in words, and the table of views has a column for it.
-  ['heldBy', ['src/app/worded.ts', 'src/cli/report-text.ts']],
+  ['heldBy', ['src/app/in-english.ts', 'src/cli/report-text.ts']],
   ['evaluations', LISTERS],
   // A receipt says whether one check was violated.
   ['violations', [...LISTERS, 'src/cli/bench/recovery.ts', 'src/ui/causes/receipt-promises.ts']],

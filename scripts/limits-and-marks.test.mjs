@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LIMIT_IDS } from '../src/model/server-limits.ts';
-import { COVERAGE_POINT_IDS } from '../src/model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../src/model/coverage-points.ts';
 import { isTest } from './import-rules.mjs';
 import { readModule } from './module-facts.mjs';
 import { listFiles, readSource } from './sources.mjs';

@@ -1,6 +1,6 @@
 import type { Engine } from '../src/engine/index.ts';
 import type { EntityRef } from '../src/model/inspection.ts';
-import { commonOffers } from '../src/ui/offers/likely.ts';
+import { commonOffers } from '../src/ui/offers/common-offers.ts';
 import type { Offer } from '../src/ui/offers/offer.ts';
 import { offersFor } from '../src/ui/offers/offers.ts';
 import { actionToCheck, withRefusals } from '../src/ui/offers/refusals.ts';

@@ -11,7 +11,7 @@ import { durationOf } from '../src/model/waterfall.ts';
 import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
-import { rowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/words.ts';
+import { rowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
 

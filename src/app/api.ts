@@ -12,8 +12,8 @@ import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomTo } from '../ui/state/range.ts';
-import { divergenceTimeOf } from '../ui/state/versions.ts';
-import type { Commands } from '../ui/state/versions.ts';
+import { divergenceTimeOf } from '../ui/state/edit-history.ts';
+import type { Commands } from '../ui/state/edit-history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runOfScenario, runAtAddress, readDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
@@ -210,7 +210,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     inspect: (ref) =>
       order.onArrival(async () => {
         const inspection = await engine.inspect(ref);
-        return inspection === null ? null : (await import('./worded.ts')).inspectionInEnglish(inspection);
+        return inspection === null ? null : (await import('./in-english.ts')).inspectionInEnglish(inspection);
       }),
     select: (ref) =>
       order.onArrival(async (release) => {
@@ -228,7 +228,7 @@ function lookingCalls(page: Page, order: CallOrder) {
     link: () => order.onArrival(() => page.link()),
     async frame() {
       const frame = await peek(() => store.getState().frame);
-      return frame === null ? null : (await import('./worded.ts')).frameInEnglish(frame);
+      return frame === null ? null : (await import('./in-english.ts')).frameInEnglish(frame);
     },
   } satisfies Partial<RaftideApi>;
 }
@@ -274,7 +274,7 @@ function momentOf({ store }: Page): Moment {
 
 async function withMoment(page: Page, done: Result<true, RefusalReason>): Promise<Result<Moment>> {
   if (done.ok) return ok(momentOf(page));
-  return fail((await import('./worded.ts')).refusalInEnglish(done.error));
+  return fail((await import('./in-english.ts')).refusalInEnglish(done.error));
 }
 
 function readGoal(goal: Parameters<RaftideApi['playUntil']>[0]): Result<RunCondition | number | 'outcome'> {

@@ -7,7 +7,7 @@ import type { EngineClient } from '../worker/client.ts';
 import { defaultRun, runOfScenario } from './address.ts';
 import type { AddressBar } from './history.ts';
 import type { RunOpener } from './opener.ts';
-import { reloadWithRun, crashKindOf } from './troubles.ts';
+import { reloadWithRun, crashKindOf } from './crash-reload.ts';
 
 /** Stops the run and shows the first failure, with a link under `base` that reproduces it. */
 export async function showCrash(error: unknown, page: Page, base: string): Promise<void> {

@@ -36,7 +36,7 @@ import { startEngine, startSpareEngine } from './engine.ts';
 import { AddressBar, fragmentFor } from './history.ts';
 import { RunOpener } from './opener.ts';
 import { Site } from './site.ts';
-import { savedRunRelease, takeSavedRun, crashKindOf } from './troubles.ts';
+import { savedRunRelease, takeSavedRun, crashKindOf } from './crash-reload.ts';
 import { titleOf } from '../ui/state/title.ts';
 
 /* Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */

@@ -5,8 +5,8 @@ import { DeltaPacker } from './pack.ts';
 import type { RecordStorage } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { Sections } from './sections.ts';
-import type { Normalisable } from './settle.ts';
-import { NORMALISE } from './settle.ts';
+import type { Normalisable } from './normalise.ts';
+import { NORMALISE } from './normalise.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 class Tree extends SharedAcrossCopies {

@@ -34,7 +34,7 @@ import {
   INTERNED_STRING,
 } from './graph-tags.ts';
 import type { Fields } from './graph-tags.ts';
-import { readChars } from './letters.ts';
+import { readChars } from './chars.ts';
 import { RecentNumbers } from './recent-numbers.ts';
 import type { RecordStorage } from './record-list.ts';
 import { RecordList } from './record-list.ts';
@@ -42,7 +42,7 @@ import { Rng } from './rng.ts';
 import type { Sections } from './sections.ts';
 import type { Shape } from './shapes.ts';
 import type { RngStreamTable } from './stream-table.ts';
-import type { InternTables } from './vocabulary.ts';
+import type { InternTables } from './intern-tables.ts';
 
 /** The id of an object that is referenced only once, and so needs none. */
 const ALONE = -1;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { TimedHeap } from './heap.ts';
-import { NORMALISE } from './settle.ts';
+import { NORMALISE } from './normalise.ts';
 
 interface Entry {
   readonly key: number;

@@ -1,6 +1,6 @@
 import { assert } from './assert.ts';
-import type { Normalisable } from './settle.ts';
-import { NORMALISE } from './settle.ts';
+import type { Normalisable } from './normalise.ts';
+import { NORMALISE } from './normalise.ts';
 
 /**
  * A priority queue of objects ordered by (key, tie): a 4-ary heap over typed arrays with the payloads in

@@ -1,7 +1,7 @@
 import { assert } from './assert.ts';
 import { BitReader, BitWriter } from './bits.ts';
 import { zigzagDecode, zigzagEncode } from './bytes.ts';
-import { MatchFinder, newMatchTable, RecentDistances } from './matches.ts';
+import { MatchFinder, newMatchTable, RecentDistances } from './match-finder.ts';
 import {
   countSymbol,
   extraBits,

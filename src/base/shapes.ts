@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
 import { Column } from './column.ts';
-import { NORMALISE } from './settle.ts';
+import { NORMALISE } from './normalise.ts';
 
 /** The layout shared by all objects that have the same class and the same fields. */
 export interface Shape {

@@ -1,6 +1,6 @@
 import { must } from './assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
-import { isWideText, readChars, writeChars } from './letters.ts';
+import { isWideText, readChars, writeChars } from './chars.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 export const STRINGS_PER_PAGE = 1_024;

@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { SharedCheckState } from './basis/basis.ts';
+import { SharedCheckState } from './basis/shared-state.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS } from './common.ts';
 import { TXN_CHECKS } from './txn/index.ts';
@@ -7,9 +7,9 @@ import { safeTsSound } from './txn/safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
-export { SharedCheckState } from './basis/basis.ts';
+export { SharedCheckState } from './basis/shared-state.ts';
 export { NumberChunks } from './basis/chunks.ts';
-export type { RegionColumn, RegionStateTable } from './basis/region-rows.ts';
+export type { RegionColumn, RegionStateTable } from './basis/region-state-table.ts';
 export type { KeyTable } from './basis/key-table.ts';
 export type {
   TargetBacklog,

@@ -5,7 +5,7 @@ import type { Ts } from '../model/ts.ts';
 import type { Failure } from '../model/words/clients.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
-import { SharedCheckState } from './basis/basis.ts';
+import { SharedCheckState } from './basis/shared-state.ts';
 import type { Check, CheckSpec, Violation } from './check.ts';
 
 /** Optional fields that override the defaults of a proposed write. */

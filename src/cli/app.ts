@@ -8,8 +8,8 @@ import { commandNamed } from './commands.ts';
 import { commandHelp, helpText } from './help.ts';
 import type { Io } from './io.ts';
 import { OutputError, sanitizedIo } from './io.ts';
-import type { CliDependencies } from './parts.ts';
-import { loadScenario } from './source.ts';
+import type { CliDependencies } from './dependencies.ts';
+import { loadScenario } from './load-scenario.ts';
 import { version } from './version.ts';
 
 /**

@@ -10,7 +10,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 import { RAFT_BENCHES } from './bench/raft.ts';
-import { linkFingerprintOf } from './print.ts';
+import { linkFingerprintOf } from './link-fingerprint.ts';
 import { cli } from './testing.ts';
 
 describe('lists', () => {

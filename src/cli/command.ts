@@ -3,7 +3,7 @@ import { fail } from '../base/result.ts';
 import type { Args, FlagsByName, HelpText } from './args.ts';
 import { readArgs } from './args.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 
 export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;

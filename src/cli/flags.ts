@@ -1,7 +1,7 @@
 import { DEFAULT_BASE } from '../headless/link-base.ts';
 import type { Flag } from './args.ts';
 
-/** Flags that mean the same in several commands. Those that change a scenario are in `source.ts`. */
+/** Flags that mean the same in several commands. Those that change a scenario are in `load-scenario.ts`. */
 
 export const JSON_FLAG: Flag = { about: 'Print the report as JSON.' };
 

@@ -4,7 +4,7 @@ import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { inspectAndPrint, ZONE_LABEL_FLAG } from './inspect.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 
 export const IMPORT_COMMAND: CliCommand = {
   name: 'import',

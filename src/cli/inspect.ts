@@ -6,7 +6,7 @@ import type { ImportedCluster } from '../dump/cluster.ts';
 import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
-import { num, percent, formatMib } from '../dump/words/figures.ts';
+import { num, percent, formatMib } from '../dump/words/format.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { importByZoneLabel, inspectReport, sentenceInEnglish, parsePlanOption } from '../headless/inspect.ts';
 import { toSparse } from '../scenario/document/sparse.ts';
@@ -15,7 +15,7 @@ import type { CliCommand } from './command.ts';
 import { JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { readLargeFiles, tooLargeMessage, type LargeFile } from './large-files.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 import { formatTable, wrapText } from './table.ts';
 
 export const ZONE_LABEL_FLAG: Flag = {

@@ -17,14 +17,14 @@ import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
-import { ProgressCounter } from './counter.ts';
+import { ProgressCounter } from './progress-counter.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import { layoutsText } from './layouts-text.ts';
 import { readLink } from './link.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 import { readJobs, readSeeds } from './seeds.ts';
-import { loadScenario } from './source.ts';
+import { loadScenario } from './load-scenario.ts';
 import { must } from '../base/assert.ts';
 import { baseOf } from '../headless/link-base.ts';
 

@@ -12,7 +12,7 @@ import type { Io } from './io.ts';
 import { inFreshThread, runTasks, serveTasks, startThread } from './jobs.ts';
 import { tuneGarbageCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 
 /** The least that V8's heap limit includes for its young generation, on top of `--max-old-space-size`. */
 const YOUNG_BYTES = 48 * 1_048_576;

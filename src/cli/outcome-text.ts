@@ -2,7 +2,7 @@ import { haveSameRoot, describeWait, waitsOf } from '../model/cause.ts';
 import type { Wait } from '../model/cause.ts';
 import type { Delivery, Effect, Gap, Outcome } from '../model/outcome.ts';
 import { isLockWait, usesFirstPairOnly, isStuck, gapLengthMs, PAIRS_TO_CONFIRM } from '../model/outcome.ts';
-import { readerClause, regionsOfGaps } from '../model/tell-outcome.ts';
+import { readerClause, regionsOfGaps } from '../model/describe-outcome.ts';
 import { isDisasterDamage } from '../model/verdict.ts';
 import { countWithNoun, formatCount, formatRoundedMs } from '../model/words/amounts.ts';
 import type { WaitStatement } from '../model/words/causes.ts';

@@ -5,7 +5,7 @@ import { SHIVIZ_REGEX } from '../engine/export/index.ts';
 import { createEngine, effectsBetween } from '../engine/index.ts';
 import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 
 const parts: CliDependencies = {
   createEngine,

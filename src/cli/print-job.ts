@@ -8,7 +8,7 @@ import type { Args, FlagsByName } from './args.ts';
 import { flagsToArgv } from './args.ts';
 import type { Io } from './io.ts';
 import { shellLine } from './shell.ts';
-import { SCENARIO_FLAGS } from './source.ts';
+import { SCENARIO_FLAGS } from './load-scenario.ts';
 
 import { digestOf } from './version.ts';
 

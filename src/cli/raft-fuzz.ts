@@ -8,8 +8,8 @@ import type { CliCommand } from './command.ts';
 import { NO_ARGUMENTS } from './command.ts';
 import { JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
-import { ProgressCounter } from './counter.ts';
+import type { CliDependencies } from './dependencies.ts';
+import { ProgressCounter } from './progress-counter.ts';
 import { readJobs, readSeeds } from './seeds.ts';
 import type { FuzzTask } from './tasks.ts';
 

@@ -4,7 +4,7 @@ import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 
 /** The largest allowed size of a Raft script, which usually has a few hundred lines. */
 const SCRIPT_BYTES = 4 * 1_048_576;

@@ -1,4 +1,4 @@
-import { formatSpan } from '../dump/words/figures.ts';
+import { formatSpan } from '../dump/words/format.ts';
 import type { Quantiles } from '../model/quantiles.ts';
 import type { ReaderReport } from '../model/reads.ts';
 import type { Report } from '../model/report.ts';

@@ -5,7 +5,7 @@ import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './source.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
 
 export const SHOW_COMMAND: CliCommand = {
   name: 'show',

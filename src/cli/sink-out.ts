@@ -1,5 +1,5 @@
 import type { Io } from './io.ts';
-import type { HeadlessEngine } from './parts.ts';
+import type { HeadlessEngine } from './dependencies.ts';
 
 /** Creates the folder of `--sink-out` before the run begins. Returns an error message, or null. */
 export async function prepareSinkFolder(folder: string | null, io: Io): Promise<string | null> {

@@ -11,7 +11,7 @@ import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench/raft.ts';
 import { runInspectTask, type InspectAnswer, type InspectTask } from './inspect.ts';
-import type { BenchFigure } from './parts.ts';
+import type { BenchFigure } from './dependencies.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 

@@ -11,7 +11,7 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
 import type { Io } from './io.ts';
-import type { HeadlessEngine, CliDependencies } from './parts.ts';
+import type { HeadlessEngine, CliDependencies } from './dependencies.ts';
 import type { TaskResult, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 

@@ -8,14 +8,14 @@ import { TRACE_KINDS } from '../scenario/document/trace-kinds.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { CHECKS_FLAG } from './flags.ts';
-import type { RunScenarioOptions } from './drive.ts';
-import { runScenario } from './drive.ts';
+import type { RunScenarioOptions } from './run-scenario.ts';
+import { runScenario } from './run-scenario.ts';
 import type { Io } from './io.ts';
-import { readChecks } from './judged-by.ts';
-import type { CliDependencies } from './parts.ts';
+import { readChecks } from './checks-flag.ts';
+import type { CliDependencies } from './dependencies.ts';
 import { jsonOf, perfetto, recordForExport, shiviz, SHIVIZ_REGEX } from '../engine/export/index.ts';
-import type { LoadedScenario } from './source.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './source.ts';
+import type { LoadedScenario } from './load-scenario.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE } from './load-scenario.ts';
 
 /** How many characters of output are buffered before they are written: enough to be fast, and few enough to use little memory. */
 const CHUNK_CHARS = 65_536;

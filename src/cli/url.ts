@@ -10,9 +10,15 @@ import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';
 import { BASE_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
-import { linkFingerprintOf } from './print.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO_USAGE, readTimeFlag, type LoadedScenario } from './source.ts';
+import type { CliDependencies } from './dependencies.ts';
+import { linkFingerprintOf } from './link-fingerprint.ts';
+import {
+  loadRun,
+  ONE_RUN_FLAGS,
+  ONE_SCENARIO_USAGE,
+  readTimeFlag,
+  type LoadedScenario,
+} from './load-scenario.ts';
 
 export const URL_COMMAND: CliCommand = {
   name: 'url',

@@ -22,12 +22,12 @@ import { varyCsv, type VaryPoint, type VaryReport } from '../scenario/trade-off/
 import { parseVary } from '../scenario/trade-off/request.ts';
 import type { Args } from './args.ts';
 import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
-import { ProgressCounter } from './counter.ts';
+import { ProgressCounter } from './progress-counter.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
-import type { CliDependencies } from './parts.ts';
+import type { CliDependencies } from './dependencies.ts';
 import { readJobs } from './seeds.ts';
-import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './source.ts';
+import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from './load-scenario.ts';
 import { formatTable } from './table.ts';
 
 export const VARY_COMMAND: CliCommand = {

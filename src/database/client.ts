@@ -2,8 +2,8 @@ import type { Endpoint, Remote } from 'comlink';
 import { wrap } from 'comlink';
 import type { Result } from '../base/result.ts';
 import { fail } from '../base/result.ts';
-import { SQL_HISTORY_START } from '../model/committed.ts';
-import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import { SQL_HISTORY_START } from '../model/sql-history.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { QueryResult } from './mirror.ts';
 import type { SqliteWorkerApi } from './sqlite-worker.ts';
 

@@ -2,8 +2,8 @@ import type { Database as Sqlite, SqlJsStatic, SqlValue } from 'sql.js';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { createStatements } from '../formats/ddl.ts';
-import { SQL_HISTORY_START } from '../model/committed.ts';
-import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import { SQL_HISTORY_START } from '../model/sql-history.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { Table } from '../model/table-row.ts';
 
 /** The most rows that a query returns. Nobody reads more, and a query without LIMIT would fill the page. */

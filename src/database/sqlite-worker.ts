@@ -2,8 +2,8 @@ import { expose } from 'comlink';
 import initSqlJs from 'sql.js';
 import wasm from 'sql.js/dist/sql-wasm-browser.wasm?url';
 import type { Result } from '../base/result.ts';
-import { SQL_HISTORY_START } from '../model/committed.ts';
-import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import { SQL_HISTORY_START } from '../model/sql-history.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import { SqliteMirror } from './mirror.ts';
 import type { QueryResult } from './mirror.ts';
 

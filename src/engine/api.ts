@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import type { Violation } from '../checks/check.ts';
 import type { Action } from '../model/command.ts';
-import type { SqlHistory, SqlHistoryPosition } from '../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
@@ -11,7 +11,7 @@ import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../model/journal.ts';
 import type { Report } from '../model/report.ts';
-import type { CoverageListener } from '../model/sometimes.ts';
+import type { CoverageListener } from '../model/coverage-points.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind, TraceRecord } from '../model/trace.ts';
@@ -20,7 +20,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { Experiment } from './experiment/experiment.ts';
 import type { WriteFollower } from './experiment/follow-write.ts';
 import type { Scrape } from './metrics/families.ts';
-import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 
 export interface EngineOptions {
   /** Keeps keyframes and the trace, so that `seek` can go back. Without them a run needs much less memory. */

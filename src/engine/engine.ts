@@ -4,7 +4,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import type { SimTime } from '../model/time.ts';
 import { english } from '../model/words/index.ts';
-import { formatInspection } from '../model/words/worded-inspection.ts';
+import { formatInspection } from '../model/words/format-inspection.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine, EngineOptions, TraceFilter } from './api.ts';
 import { EngineCore } from './core.ts';

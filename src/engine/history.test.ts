@@ -10,7 +10,7 @@ import { KEYFRAME_SPACING, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { Run } from './run/run.ts';
 import { TraceStore } from './history/trace-store.ts';
-import { RunMonitors } from './run/watch.ts';
+import { RunMonitors } from './run/monitors.ts';
 
 function record(n: number, at = n * 10): TraceRecord {
   return {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CoverageListener } from '../model/sometimes.ts';
+import type { CoverageListener } from '../model/coverage-points.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { Engine } from './api.ts';
 import { engineOf, storyOf } from './testing.ts';

@@ -4,7 +4,7 @@ import type { ImportedCluster } from '../dump/cluster.ts';
 import { importCluster } from '../dump/cluster.ts';
 import { planFacts } from '../dump/plan/facts.ts';
 import { type Plan, planOf } from '../dump/plan/index.ts';
-import { type PlanReport, planReportOf } from '../dump/plan/published.ts';
+import { type PlanReport, planReportOf } from '../dump/plan/report.ts';
 import { SYMPTOMS } from '../dump/questions/fact.ts';
 import type { Findings } from '../dump/questions/index.ts';
 import { findingsOf, troubleFindingsOf } from '../dump/questions/index.ts';

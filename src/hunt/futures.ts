@@ -1,7 +1,7 @@
 import type { SimTime } from '../model/time.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { migrationCommandsOf } from '../scenario/document/ending.ts';
+import { migrationCommandsOf } from '../scenario/document/migration-commands.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { stuckAfterUs } from '../scenario/document/stuck-after.ts';
 import { faultEndsOf, isHealing } from './healing.ts';

@@ -1,5 +1,5 @@
 import { samePlain } from '../base/same.ts';
-import { REPAIR_ACTIONS, inverseAction } from '../scenario/actions/undoing.ts';
+import { REPAIR_ACTIONS, inverseAction } from '../scenario/actions/inverse.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 

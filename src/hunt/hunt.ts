@@ -10,7 +10,7 @@ import type { TrialSummary, FailingRun, FailingTrial, HuntPlan, HuntState } from
 import { isUnchangedTrial } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
 import { TrialPlanner } from './trials.ts';
-import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './tried.ts';
+import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './coverage.ts';
 
 /**
  * Searches for a run that fails, shrinks it, and tries its futures. `onState` is called after every step, and the last state is also the

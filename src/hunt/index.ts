@@ -5,4 +5,4 @@ export { hunt, initialHuntState } from './hunt.ts';
 export * from './job.ts';
 export * from './state.ts';
 export { disabledRulesOf } from './trials.ts';
-export * from './tried.ts';
+export * from './coverage.ts';

@@ -4,8 +4,8 @@ import type { RuleSet } from '../model/config.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ViolationStatement } from '../model/words/violations/index.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { LinkFingerprint } from '../scenario/link/run-print.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../model/sometimes.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../model/coverage-points.ts';
 
 /** One run for `doHuntJob` in `engine/hunt/`. Jobs and answers are plain data, so that they can be sent to a worker. */
 export interface HuntJob {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../base/rng.ts';
-import type { CoveragePointId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/coverage-points.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { nemesisTikv } from '../scenario/library/nemesis-tikv.ts';

@@ -4,10 +4,10 @@ import {
   type CoverageHit,
   COVERAGE_POINT_IDS,
   type CoveragePointId,
-} from '../model/sometimes.ts';
+} from '../model/coverage-points.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import { migrationCommandsOf } from '../scenario/document/ending.ts';
+import { migrationCommandsOf } from '../scenario/document/migration-commands.ts';
 import { pick } from './chance.ts';
 import type { TrialResult } from './job.ts';
 import { must } from '../base/assert.ts';

@@ -1,9 +1,9 @@
 import type { RunCondition } from '../model/condition.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { Finding } from './job.ts';
-import type { HuntCoverage } from './tried.ts';
+import type { HuntCoverage } from './coverage.ts';
 
 /** The parameters of a hunt. Its result depends on nothing else. */
 export interface HuntPlan {

@@ -1,6 +1,6 @@
 import type { RegionId, StoreId } from './ids.ts';
 import type { SimTime } from './time.ts';
-import type { PdIdleReason } from './words/rests.ts';
+import type { PdIdleReason } from './words/pd-idle.ts';
 
 /**
  * Counts of an imported cluster at the last sample, scaled to the real cluster: a simulated Region counts for all the Regions that it

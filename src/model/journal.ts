@@ -1,4 +1,4 @@
-import type { Disruption } from './cost.ts';
+import type { Disruption } from './disruption.ts';
 import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';

@@ -2,7 +2,7 @@ import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
 import type { LimitId } from '../model/server-limits.ts';
-import type { CoveragePointId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NORMALISE } from '../base/settle.ts';
+import { NORMALISE } from '../base/normalise.ts';
 import type { NetConfig } from '../model/config.ts';
-import type { DeliveryForecast } from './prospects.ts';
+import type { DeliveryForecast } from './delivery-forecast.ts';
 import { runTo, sendNumbers, toyActorOf, toyWorld, type ToyMessage } from './toy-actor.ts';
 import type { World } from './world.ts';
 

@@ -3,7 +3,7 @@ import type { Rng } from '../base/rng.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { RequestEvent } from '../model/request.ts';
 import { type LimitId, limitIn } from '../model/server-limits.ts';
-import type { CoveragePointId } from '../model/sometimes.ts';
+import type { CoveragePointId } from '../model/coverage-points.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';

@@ -4,10 +4,10 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { FramePacket, PackedCalls, PackedMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
-import { watchLivenessLock } from './lifeline.ts';
+import { watchLivenessLock } from './liveness-lock.ts';
 import type {
   EditReply,
   EngineCalls,

@@ -28,10 +28,10 @@ import { withShortTs } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import { headlessEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
-import type { LinkFingerprint } from '../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { DrillRunner } from './drills.ts';
-import { PreviousRunCache } from './former-run.ts';
-import { LatestWorkCache } from './latest.ts';
+import { PreviousRunCache } from './previous-run.ts';
+import { LatestWorkCache } from './latest-work.ts';
 import type {
   EditReply,
   EngineCalls,
@@ -41,7 +41,7 @@ import type {
   RefusalReason,
   TraceFormat,
 } from './protocol.ts';
-import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-lives.ts';
+import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { Failure, SlicedWork } from '../engine/fork/index.ts';
 import type { Recorder } from '../engine/flow/index.ts';
 import type { Flow, FlowSpec } from '../model/flow.ts';

@@ -1,7 +1,7 @@
 import { expose } from 'comlink';
 import { FramePacker } from './frame-packer.ts';
 import { EngineHost } from './host.ts';
-import { holdLivenessLock } from './lifeline.ts';
+import { holdLivenessLock } from './liveness-lock.ts';
 
 /** The worker's entry point: it exposes the engine on its message port, and does nothing else. */
 expose(new EngineHost(new FramePacker()));

@@ -6,11 +6,11 @@ import { changedScenario, deliveryOf } from '../../src/engine/outcome/testing.ts
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { durationOf } from '../../src/model/waterfall.ts';
-import { describeCause } from '../../src/ui/base/cause-words.ts';
+import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { presentTroubleText } from '../../src/ui/narration/situation.ts';
 import { say } from '../../src/ui/strings/index.ts';
-import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-words.ts';
+import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-text.ts';
 
 const S = US_PER_S;
 

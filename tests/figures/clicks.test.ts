@@ -14,7 +14,7 @@ import { designColumns, nameOfSide, designTableRows } from '../../src/ui/narrati
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
-import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
+import { caveatTitle } from '../../src/ui/state/outcome-labels.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
 import { tellerOf } from '../narration/teller.ts';

@@ -1,6 +1,6 @@
 import type { EngineCore } from '../../src/engine/core.ts';
 import { rootsOf } from '../../src/model/cause.ts';
-import type { Disruption } from '../../src/model/cost.ts';
+import type { Disruption } from '../../src/model/disruption.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { SimTime } from '../../src/model/time.ts';

@@ -6,7 +6,7 @@ import { rangeContains } from '../../src/model/region.ts';
 import type { KeyRange } from '../../src/model/region.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamRegions } from '../../src/ui/base/lookup.ts';
-import { columnResolvedTs } from '../../src/ui/stage/surfaces.ts';
+import { columnResolvedTs } from '../../src/ui/stage/column-resolved-ts.ts';
 
 const tideOf = (frame: Frame) =>
   upstreamRegions(frame.regions).map(({ id }) => columnResolvedTs(frame, [id]));

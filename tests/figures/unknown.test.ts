@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { drawingAreaOf } from '../../src/ui/base/sheet.ts';
+import { drawingAreaOf } from '../../src/ui/base/drawing-area.ts';
 import { notesOf } from '../../src/ui/causes/notes.ts';
 import { promiseReceipt } from '../../src/ui/causes/receipt-promises.ts';
 import { effectText } from '../../src/ui/narration/effect.ts';

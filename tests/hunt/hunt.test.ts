@@ -4,7 +4,7 @@ import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { doHuntJob } from '../../src/engine/index.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
-import { trialSourcesFor } from '../../src/hunt/bases.ts';
+import { trialSourcesFor } from '../../src/hunt/sources.ts';
 import { drawRace } from '../../src/hunt/draw/race.ts';
 import type { HuntAnswer, HuntJob, HuntPlan, HuntState, RunJobs } from '../../src/hunt/index.ts';
 import { DEFAULT_PLAN, futureScenario, hunt } from '../../src/hunt/index.ts';

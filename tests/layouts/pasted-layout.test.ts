@@ -8,7 +8,7 @@ import type { FailureRun, HealthyRun } from '../../src/model/layouts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
 import { layoutOf } from '../../src/scenario/layouts/layout.ts';
-import { pairKey, withCityMap } from '../../src/scenario/layouts/places.ts';
+import { pairKey, withCityMap } from '../../src/scenario/layouts/city-map.ts';
 import { DEFAULT_CONFIG } from '../../src/scenario/document/defaults.ts';
 
 const { stores, regions } = randomSketch(40, 1);

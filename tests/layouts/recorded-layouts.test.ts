@@ -10,7 +10,7 @@ import type { PresetId } from '../../src/scenario/layouts/presets.ts';
 import { LAYOUT_SEEDS, layoutRunIds } from '../../src/scenario/layouts/runs.ts';
 import type { LayoutColumn } from '../../src/ui/layouts/columns.ts';
 import { cellsOf, comparisonSentence } from '../../src/ui/layouts/sentence.ts';
-import { cellText, stoppedRegionsText } from '../../src/ui/layouts/words.ts';
+import { cellText, stoppedRegionsText } from '../../src/ui/layouts/text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { TEST_ALL } from '../matrix.ts';
 

@@ -3,7 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { CHECKS } from '../../src/checks/index.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
-import { formatInspection } from '../../src/model/words/worded-inspection.ts';
+import { formatInspection } from '../../src/model/words/format-inspection.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import {

@@ -9,7 +9,7 @@ import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, defaultVerbs } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
-import { repairsLeft, repairsForCommand } from '../../src/ui/narration/ways-out.ts';
+import { repairsLeft, repairsForCommand } from '../../src/ui/narration/repairs.ts';
 import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 

@@ -14,8 +14,8 @@ import {
 } from '../../src/ui/actions/form/entries.ts';
 import { EMPTY_DRAFTS, fieldsOf, kindOf, actionKindStrings } from '../../src/ui/actions/form/fields.ts';
 import { rank } from '../../src/ui/actions/palette-rank.ts';
-import { formerLabel } from '../../src/ui/offers/former-words.ts';
-import { COMMON_ACTIONS } from '../../src/ui/offers/likely.ts';
+import { formerLabel } from '../../src/ui/offers/former-label.ts';
+import { COMMON_ACTIONS } from '../../src/ui/offers/common-offers.ts';
 import { allOffers } from '../../src/ui/offers/offers.ts';
 import { isRedundant } from '../../src/ui/offers/redundant.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { firstScreen, runAtAddress, releaseAt } from '../../src/app/address.ts';
-import { applyClick } from '../../src/ui/state/act-alone.ts';
+import { applyClick } from '../../src/ui/state/apply-click.ts';
 import { goToStop, scrubTo } from '../../src/ui/state/lesson-moves.ts';
 import { showEverything } from '../../src/ui/state/lesson.ts';
 import { openBuilder, openHunt, showBrokenRule } from '../../src/ui/state/navigate.ts';

@@ -7,7 +7,7 @@ import type { Engine } from '../../src/engine/index.ts';
 import { everyDdlWithCrashes, tablesInStores } from '../../src/engine/servers/testing.ts';
 import type { Tables } from '../../src/engine/servers/testing.ts';
 import { initialTables } from '../../src/model/catalogue.ts';
-import { SQL_HISTORY_START } from '../../src/model/committed.ts';
+import { SQL_HISTORY_START } from '../../src/model/sql-history.ts';
 
 /* Readers that know the formats from their documentation alone. They turn what `--sink-out` writes into statements for SQLite. */
 

@@ -4,7 +4,7 @@ import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { advanceTo, runWithAndWithout } from '../../src/ui/breaking/run-both.ts';
 import { bankReceiptAt } from '../../src/ui/causes/receipt.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
-import { traceKindsFor } from '../../src/ui/subjects/kinds.ts';
+import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { startEngine } from './broken.ts';
 
 /** `broken-rules.test.ts` has the receipts of the rules' own stories. */

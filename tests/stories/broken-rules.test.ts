@@ -7,7 +7,7 @@ import type { RuleDifference } from '../../src/model/history.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { BREAKABLE_RULES } from '../../src/scenario/rules/index.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { receiptOf } from '../../src/ui/causes/receipt.ts';
 import type { ReceiptQuery } from '../../src/ui/causes/receipt.ts';

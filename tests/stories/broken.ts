@@ -3,7 +3,7 @@ import { engineOf } from '../../src/engine/testing.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { formatSeconds, describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { formatSeconds, describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import { headlineOf } from '../../src/ui/breaking/headline.ts';
 import { runWithAndWithout, type BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';

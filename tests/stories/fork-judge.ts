@@ -11,7 +11,7 @@ import type { TraceRecord } from '../../src/model/trace.ts';
 import { isContinuation } from '../../src/scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { misorderedValuesIn } from '../../src/ui/breaking/fork/misordered.ts';
-import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 import { RECORDED } from './cards.ts';

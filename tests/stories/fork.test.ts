@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/concerns.ts';
+import { EVENT_KINDS_BY_RULE } from '../../src/engine/fork/rule-events.ts';
 import { variantOf } from '../../src/engine/recovery/testing.ts';
 import { GUARDED_RULES } from '../../src/scenario/rules/index.ts';
 import { forkEn } from '../../src/ui/strings/en/fork/index.ts';

@@ -2,8 +2,8 @@ import { must } from '../../src/base/assert.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import { overlaps } from '../../src/ui/base/geometry.ts';
 import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
-import { labelHistory } from '../../src/ui/breaking/fork/history/tell-history.ts';
-import { describeFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { labelHistory } from '../../src/ui/breaking/fork/history/labels.ts';
+import { describeFork } from '../../src/ui/breaking/fork/describe-fork.ts';
 import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Engine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { waitsOf } from '../../src/model/cause.ts';
-import { describeOutcome } from '../../src/model/tell-outcome.ts';
+import { describeOutcome } from '../../src/model/describe-outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { english } from '../../src/model/words/index.ts';
 import { formatStatement } from '../../src/model/words/statement.ts';

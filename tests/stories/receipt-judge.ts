@@ -4,8 +4,8 @@ import type { RuleSpec } from '../../src/scenario/rules/index.ts';
 import type { BreakResult } from '../../src/ui/breaking/run-both.ts';
 import { receiptTopicOf } from '../../src/ui/causes/receipt.ts';
 import { piecesOf } from '../../src/ui/narration/markup.ts';
-import { violationClause as english } from '../../src/ui/strings/en/damage.ts';
-import { violationClause as chinese } from '../../src/ui/strings/zh/page/damage.ts';
+import { violationClause as english } from '../../src/ui/strings/en/violation-clause.ts';
+import { violationClause as chinese } from '../../src/ui/strings/zh/page/violation-clause.ts';
 
 /** Judges the receipt and the headline of "Now break it". */
 

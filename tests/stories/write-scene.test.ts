@@ -10,7 +10,7 @@ import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
 import { writesAt } from '../../src/ui/course/scene/writes.ts';
 import { writeSlowMotion } from '../../src/ui/narration/slow-writes.ts';
 import { lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
-import { traceKindsFor } from '../../src/ui/subjects/kinds.ts';
+import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { fetchRecords } from '../../src/ui/subjects/subject.ts';
 import { Trace } from './answers/oracle.ts';
 import { startEngine } from './broken.ts';

@@ -1,7 +1,7 @@
 import { InFlightMap } from '../../base/in-flight.ts';
 import { EMPTY, pushed } from '../../base/lists.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from './basis.ts';
+import type { SharedCheckState } from './shared-state.ts';
 import { ListChunks } from './chunks.ts';
 
 /** A version of a key: the value that the key holds from `ts` on. */

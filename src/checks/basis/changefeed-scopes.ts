@@ -7,7 +7,7 @@ import { writesToTikv } from '../../model/sink-uri.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
-import type { ReplicatedTables } from './owed-tables.ts';
+import type { ReplicatedTables } from './replicated-tables.ts';
 
 /** What a changefeed must replicate: the changes in this key range after `startTs`. */
 export interface Scope extends KeyRange {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { ListChunks, NumberChunks, TripleChunks } from './chunks.ts';
 import { RangeMap } from './range-map.ts';
-import { RegionStateTable } from './region-rows.ts';
+import { RegionStateTable } from './region-state-table.ts';
 import { TermRuns } from './term-runs.ts';
 
 describe('chunks', () => {

@@ -1,6 +1,6 @@
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { EffectiveProposals } from './effective-writes.ts';
-import type { RegionStateTable } from './region-rows.ts';
+import type { RegionStateTable } from './region-state-table.ts';
 
 /** A Raft proposal of a transaction for one key: a lock, prewrite, commit, rollback or heartbeat. */
 export type TxnProposal =

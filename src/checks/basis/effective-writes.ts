@@ -4,7 +4,7 @@ import type { Catalogue } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { isJobKey, isSyncpointKey, tableOfKey } from '../../model/record-key.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { RegionColumn, RegionStateTable } from './region-rows.ts';
+import type { RegionColumn, RegionStateTable } from './region-state-table.ts';
 
 /** A proposed write: a RawKV write, or the commit of a transaction at one key. */
 export type WriteProposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;

@@ -9,7 +9,7 @@ import { targetCompleteness } from '../capture/target-completeness.ts';
 import type { Check } from '../check.ts';
 import { tablesCovered } from '../schemas/tables-covered.ts';
 import { TraceBuilder } from '../testing.ts';
-import { SharedCheckState } from './basis.ts';
+import { SharedCheckState } from './shared-state.ts';
 import { KeyTable } from './key-table.ts';
 import { KeyTally } from './key-tally.ts';
 

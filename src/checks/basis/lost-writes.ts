@@ -5,11 +5,11 @@ import { rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
-import type { SharedCheckState } from './basis.ts';
+import type { SharedCheckState } from './shared-state.ts';
 import { NumberChunks, TripleChunks } from './chunks.ts';
 import type { TxnProposal } from './effective-txns.ts';
 import type { WriteProposal } from './effective-writes.ts';
-import type { RegionColumn } from './region-rows.ts';
+import type { RegionColumn } from './region-state-table.ts';
 
 /** The position of an entry in a Region's Raft log. */
 interface Position {

@@ -1,5 +1,5 @@
 import type { TraceRecord } from '../../model/trace.ts';
-import type { PeerColumn, RegionStateTable } from './region-rows.ts';
+import type { PeerColumn, RegionStateTable } from './region-state-table.ts';
 import { TermRuns } from './term-runs.ts';
 
 /**

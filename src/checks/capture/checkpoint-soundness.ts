@@ -6,13 +6,13 @@ import type { Ts } from '../../model/ts.ts';
 import type { DownstreamFinding } from '../../model/words/violations/capture.ts';
 import { ChangefeedScopes, isRemoval, scopeCovers } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
   id: 'checkpoint-soundness',

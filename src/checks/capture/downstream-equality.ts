@@ -12,7 +12,7 @@ import { formatFirstKeys } from '../../model/verdict.ts';
 import type { KeyDifference } from '../../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeCovers, coversAllKeys } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type {
   TargetBacklog,
   CheckInfo,
@@ -22,14 +22,14 @@ import type {
   ReportViolation,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { Forfeits } from '../basis/choices.ts';
+import type { Forfeits } from '../basis/forfeits.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 import { KeyTally } from '../basis/key-tally.ts';
-import { TtlVersions } from '../basis/mortal-versions.ts';
-import type { TtlVersion } from '../basis/mortal-versions.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import { TtlVersions } from '../basis/ttl-versions.ts';
+import type { TtlVersion } from '../basis/ttl-versions.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
   id: 'downstream-equality',

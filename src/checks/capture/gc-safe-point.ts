@@ -6,7 +6,7 @@ import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 
 const INFO = {

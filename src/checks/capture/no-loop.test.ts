@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SharedCheckState } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/shared-state.ts';
 import { noLoop } from './no-loop.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 

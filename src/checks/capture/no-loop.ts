@@ -1,4 +1,4 @@
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { EffectiveWrites } from '../basis/effective-writes.ts';

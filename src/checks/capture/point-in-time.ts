@@ -7,14 +7,14 @@ import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
-import type { Forfeits } from '../basis/choices.ts';
-import type { SharedCheckState, PlannedChangefeed } from '../basis/basis.ts';
-import { changefeedCovers } from '../basis/basis.ts';
+import type { Forfeits } from '../basis/forfeits.ts';
+import type { SharedCheckState, PlannedChangefeed } from '../basis/shared-state.ts';
+import { changefeedCovers } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
   id: 'point-in-time',

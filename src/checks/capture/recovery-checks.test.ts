@@ -3,7 +3,7 @@ import { encodeJob, initialTables } from '../../model/catalogue.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { SharedCheckState } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckSpec } from '../check.ts';
 import { checkpointSoundness } from './checkpoint-soundness.ts';
 import { downstreamEquality } from './downstream-equality.ts';

@@ -2,13 +2,13 @@ import { isJobKey, isRecordKey, jobKey } from '../../model/record-key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { changefeedCovers } from '../basis/basis.ts';
-import type { PlannedChangefeed, SharedCheckState } from '../basis/basis.ts';
+import { changefeedCovers } from '../basis/shared-state.ts';
+import type { PlannedChangefeed, SharedCheckState } from '../basis/shared-state.ts';
 import { isRemoval } from '../basis/changefeed-scopes.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
   id: 'redo-coverage',

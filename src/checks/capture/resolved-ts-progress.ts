@@ -6,13 +6,13 @@ import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-rows.ts';
-import { CheckLeaderDelays } from './silent-stores.ts';
-import type { PrewriteLock } from './standing-locks.ts';
-import { PrewriteLocks } from './standing-locks.ts';
+import type { RegionColumn } from '../basis/region-state-table.ts';
+import { CheckLeaderDelays } from './check-leader-delays.ts';
+import type { PrewriteLock } from './prewrite-locks.ts';
+import { PrewriteLocks } from './prewrite-locks.ts';
 import { storeName } from '../basis/store-name.ts';
 
 const INFO = {

@@ -7,7 +7,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SubscriptionState } from '../../model/words/violations/capture.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';

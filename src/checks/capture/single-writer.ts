@@ -1,6 +1,6 @@
 import type { CaptureId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';

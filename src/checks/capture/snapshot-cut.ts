@@ -6,11 +6,11 @@ import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';
-import type { RegionColumn } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
   id: 'snapshot-cut',

@@ -9,13 +9,13 @@ import { minTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
-import type { Forfeits } from '../basis/choices.ts';
-import { sinkTargetOf } from '../basis/choices.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { Forfeits } from '../basis/forfeits.ts';
+import { sinkTargetOf } from '../basis/forfeits.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { KeyTable } from '../basis/key-table.ts';
 import { KeyTally } from '../basis/key-tally.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 import type {
   TargetBacklog,
   CheckInfo,

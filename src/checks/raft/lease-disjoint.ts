@@ -1,9 +1,9 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
   id: 'lease-disjoint',

@@ -1,12 +1,12 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation, Violation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { TripleChunks } from '../basis/chunks.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
-import type { RegionColumn } from '../basis/region-rows.ts';
+import type { RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
   id: 'log-matching',

@@ -1,11 +1,11 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { TripleChunks } from '../basis/chunks.ts';
-import type { PeerColumn, RegionColumn } from '../basis/region-rows.ts';
+import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
 
 const INFO = {
   id: 'state-machine-safety',

@@ -1,7 +1,7 @@
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
-import { shortValue, shortValuePair } from '../basis/brief.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
+import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { FirstApply, EffectiveWrites, WriteProposal } from '../basis/effective-writes.ts';

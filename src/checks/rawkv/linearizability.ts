@@ -5,12 +5,12 @@ import type { Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import { isUndetermined } from '../../model/undetermined.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { shortValue, shortValuePair } from '../basis/brief.ts';
+import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { ListChunks } from '../basis/chunks.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import { TtlVersions } from '../basis/mortal-versions.ts';
+import { TtlVersions } from '../basis/ttl-versions.ts';
 import type { RegisterOperation, RegisterAnswer, RegisterState } from './register.ts';
 import {
   ABSENT_VALUE,

@@ -4,11 +4,11 @@ import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { AckedVersion } from '../basis/acked-versions.ts';
 import { AckedVersions } from '../basis/acked-versions.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
-import { shortValue } from '../basis/brief.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
+import { shortValue } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TtlVersions } from '../basis/mortal-versions.ts';
+import { TtlVersions } from '../basis/ttl-versions.ts';
 
 const INFO = {
   id: 'read-your-writes',

@@ -5,10 +5,10 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { AckedVersions } from '../basis/acked-versions.ts';
 import type { AckedVersion } from '../basis/acked-versions.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TtlVersions } from '../basis/mortal-versions.ts';
+import { TtlVersions } from '../basis/ttl-versions.ts';
 
 const INFO = {
   id: 'scan-sees-writes',

@@ -1,5 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { ListChunks } from '../basis/chunks.ts';

@@ -4,7 +4,7 @@ import type { RaftRole } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { commitOrder } from '../raft/commit-order.ts';
 import { epochArithmetic } from './epoch-arithmetic.ts';
-import { SharedCheckState } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/shared-state.ts';
 import { leaderCalm } from '../raft/leader-calm.ts';
 import { mergeCompleteness } from './merge-completeness.ts';
 import { mergeRollback } from './merge-rollback.ts';

@@ -2,7 +2,7 @@ import { nameOfJob } from '../../model/catalogue.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { TargetBacklog, CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { MissedDdlJobs } from './missed-jobs.ts';
 import {

@@ -3,7 +3,7 @@ import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { NumberChunks } from '../basis/chunks.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTally } from '../basis/key-tally.ts';

@@ -6,9 +6,9 @@ import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { TargetBacklog } from '../check.ts';
-import { sinkTargetOf } from '../basis/choices.ts';
+import { sinkTargetOf } from '../basis/forfeits.ts';
 
 /** The id, columns and indexes of each table, by table name. */
 type Tables = ReadonlyMap<string, readonly string[]>;

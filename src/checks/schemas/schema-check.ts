@@ -3,10 +3,10 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import { CheckBase } from '../check.ts';
 import type { CheckInfo, ReportViolation } from '../check.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 /** The kinds of event that every check of schema changes reads. */
 export const CHANGEFEED_EVENT_KINDS = [

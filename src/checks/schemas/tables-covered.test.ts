@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initialTables } from '../../model/catalogue.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { SharedCheckState } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/shared-state.ts';
 import { TraceBuilder } from '../testing.ts';
 import { tablesCovered } from './tables-covered.ts';
 

@@ -5,7 +5,7 @@ import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import { KeyTally } from '../basis/key-tally.ts';

@@ -1,7 +1,7 @@
 import { copyOf } from '../../base/copy.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { EffectiveWrites } from '../basis/effective-writes.ts';

@@ -6,8 +6,8 @@ import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { scopeCovers } from '../basis/changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
-import type { Forfeits } from '../basis/choices.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { Forfeits } from '../basis/forfeits.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
 export interface WatchedChangefeed {

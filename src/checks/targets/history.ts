@@ -7,7 +7,7 @@ import { abbreviatePadding } from '../../model/value.ts';
 import { ListChunks, NumberChunks } from '../basis/chunks.ts';
 import type { WriteProposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
-import { rowWithSchemaAt } from './as-mounted.ts';
+import { rowWithSchemaAt } from './row-schema.ts';
 import type { Change, ChangeType } from './read-changes.ts';
 
 /** The offsets of the numbers kept for each version. `before` and `after` are the previous and next version of the same key, 0 for none. */

@@ -1,8 +1,8 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
-import { shortValuePair } from '../basis/brief.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
+import { shortValuePair } from '../basis/short-value.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 import type { FirstApply } from '../basis/effective-writes.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';

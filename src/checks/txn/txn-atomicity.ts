@@ -6,12 +6,12 @@ import { isRecordKey } from '../../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/basis.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveTxns, TxnProposal } from '../basis/effective-txns.ts';
 import type { FirstApply } from '../basis/effective-writes.ts';
-import type { ReplicatedTables } from '../basis/owed-tables.ts';
+import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {
   id: 'txn-atomicity',

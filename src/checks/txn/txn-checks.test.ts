@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckSpec } from '../check.ts';
 import { bankSum } from './bank-sum.ts';
-import { SharedCheckState } from '../basis/basis.ts';
+import { SharedCheckState } from '../basis/shared-state.ts';
 import { snapshotIsolation } from './snapshot-isolation.ts';
 import { TraceBuilder, runCheck } from '../testing.ts';
 import { txnAtomicity } from './txn-atomicity.ts';

@@ -19,10 +19,10 @@ import { benchReplication } from './replication.ts';
 import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchZones } from './zones.ts';
 import { firstLightBench, largeBench, writesBench } from './scenarios.ts';
-import { runScenario } from '../drive.ts';
+import { runScenario } from '../run-scenario.ts';
 import { SEARCH_FLAGS } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
-import type { BenchFigure, CliDependencies } from '../parts.ts';
+import type { BenchFigure, CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 import { groupDigits, formatTable } from '../table.ts';
 

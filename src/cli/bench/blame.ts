@@ -12,7 +12,7 @@ import type { BlameCases, ActionCost } from './blame-cases.ts';
 import { CLICK_CASES, WINDOW_CASES } from './blame-cases.ts';
 import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 import type { Io } from '../io.ts';
-import { ProgressCounter } from '../counter.ts';
+import { ProgressCounter } from '../progress-counter.ts';
 import { formatTable } from '../table.ts';
 
 const HORIZON_US = 8 * US_PER_S;

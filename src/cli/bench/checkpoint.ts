@@ -8,7 +8,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { stream, streamingStory, VIEWS } from '../../scenario/library/streaming-parts.ts';
 import { BarrierTimes } from './barrier-times.ts';
 import type { Io } from '../io.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
 
 /**

@@ -9,7 +9,7 @@ import type { Args } from '../args.ts';
 import { huntReport } from '../hunt/report.ts';
 import { readSearchFlags } from '../hunt/hunt.ts';
 import type { Io } from '../io.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { HuntThreadPool } from '../pool.ts';
 import { readJobs } from '../seeds.ts';
 import { median } from './stats.ts';

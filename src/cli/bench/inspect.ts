@@ -10,7 +10,7 @@ import { readText } from '../../dump/read/text.ts';
 import { inspectReport, parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Io } from '../io.ts';
-import type { BenchFigure, CliDependencies } from '../parts.ts';
+import type { BenchFigure, CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */

@@ -5,7 +5,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { withoutCdc } from '../../scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 
 /** The variants that `bench overhead` compares. Each runs the load of the story `ycsb-a`, every thread as fast as it is answered. */

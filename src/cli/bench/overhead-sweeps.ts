@@ -15,7 +15,7 @@ import {
   CLIENT_THREADS,
 } from './overhead-runs.ts';
 import type { CaptureVariant, MetricsWithRatios, OverheadMetrics, OverheadSetup } from './overhead-runs.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 
 /**
  * The sweeps of `bench overhead`: how the overhead of change capture varies with the load and with each modelled cost, and where it exceeds

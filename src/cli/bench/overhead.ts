@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import type { Report } from '../../model/report.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { runScenario } from '../drive.ts';
+import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
 import {
   VARIANT_LABELS,
@@ -18,7 +18,7 @@ import {
 import type { CaptureVariant, MetricsWithRatios, OverheadMetrics } from './overhead-runs.ts';
 import { overheadSweeps } from './overhead-sweeps.ts';
 import type { Sweep } from './overhead-sweeps.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
 
 /**

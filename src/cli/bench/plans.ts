@@ -10,7 +10,7 @@ import type { Frame } from '../../model/frame.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Io } from '../io.ts';
-import type { BenchFigure } from '../parts.ts';
+import type { BenchFigure } from '../dependencies.ts';
 
 /**
  * The number of Regions for each seed. The seed chooses one of nine kinds of change; each kind is tried at every small size, and at one

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { GroupLoad } from '../../raft/bench.ts';
 import { benchGroup, benchMulti, idleGroups } from '../../raft/bench.ts';
 import { heapBytesOf } from '../memory.ts';
-import type { BenchFigure } from '../parts.ts';
+import type { BenchFigure } from '../dependencies.ts';
 import { median } from './stats.ts';
 
 /** How many log entries each measured run replicates, by load: a few tenths of a second's work on an ordinary machine. */

@@ -6,9 +6,9 @@ import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.
 import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
-import { runScenario } from '../drive.ts';
+import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
 
 /**

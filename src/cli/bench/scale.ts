@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { KEYS_LOADED_US, keysBench, regionsBench, tablesBench, transactionBench } from './scenarios.ts';
 import type { Io } from '../io.ts';
 import { collectGarbage } from '../memory.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 import { formatTable } from '../table.ts';
 import { cpuMs } from '../tasks.ts';

@@ -11,7 +11,7 @@ import type { Engine } from '../../engine/index.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { largeBench } from './scenarios.ts';
-import type { BenchFigure } from '../parts.ts';
+import type { BenchFigure } from '../dependencies.ts';
 
 const SEEKS = 1_000;
 const PORTION_US = 10 * US_PER_S;

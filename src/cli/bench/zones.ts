@@ -6,7 +6,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { keyAt } from '../../scenario/library/many-regions.ts';
 import { scenarioOf } from '../../scenario/library/story.ts';
 import type { Io } from '../io.ts';
-import type { HeadlessEngine, CliDependencies } from '../parts.ts';
+import type { HeadlessEngine, CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
 
 /**

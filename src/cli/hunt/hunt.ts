@@ -14,12 +14,12 @@ import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
 import { readLink } from '../link.ts';
 import { huntReport, huntText } from './report.ts';
 import type { Io } from '../io.ts';
-import type { CliDependencies } from '../parts.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { HuntThreadPool } from '../pool.ts';
 import { SCHEDULER_FLAGS, printJob, wantsSchedulerJob } from '../print-job.ts';
 import { ProgressLine } from '../progress-line.ts';
 import { readJobs, readShard } from '../seeds.ts';
-import { loadScenario, SCENARIO_FLAGS } from '../source.ts';
+import { loadScenario, SCENARIO_FLAGS } from '../load-scenario.ts';
 
 /** The flags of `hunt` that change a scenario, and so require one. */
 const CHANGES: FlagsByName = {

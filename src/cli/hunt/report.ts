@@ -1,5 +1,5 @@
 import { CHECKS } from '../../checks/index.ts';
-import { storyLeftOut } from '../../hunt/bases.ts';
+import { storyLeftOut } from '../../hunt/sources.ts';
 import type {
   FuturesAtMoment,
   Counts,
@@ -20,7 +20,7 @@ import { timersReport } from '../../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../../scenario/link/address.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import { groupDigits, formatTable } from '../table.ts';
-import { COVERAGE_POINT_IDS } from '../../model/sometimes.ts';
+import { COVERAGE_POINT_IDS } from '../../model/coverage-points.ts';
 
 interface FailureSummary extends Pick<FailingTrial, 'trial' | 'base' | 'control'> {
   readonly link: string;

@@ -9,13 +9,13 @@ import { baseOf } from '../../headless/link-base.ts';
 import { type Args, type FlagsByName, flagsToArgv } from '../args.ts';
 import type { CliCommand } from '../command.ts';
 import { BASE_FLAG, CHECKS_FLAG, PROGRESS_FLAG, STRICT_FLAG } from '../flags.ts';
-import { ProgressCounter } from '../counter.ts';
+import { ProgressCounter } from '../progress-counter.ts';
 import type { Io } from '../io.ts';
-import { readChecks } from '../judged-by.ts';
-import type { CliDependencies } from '../parts.ts';
+import { readChecks } from '../checks-flag.ts';
+import type { CliDependencies } from '../dependencies.ts';
 import { readJobs, readSeeds, readShard } from '../seeds.ts';
 import { shellLine } from '../shell.ts';
-import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../source.ts';
+import { loadScenario, ONE_SCENARIO_USAGE, SCENARIO_FLAGS } from '../load-scenario.ts';
 import { mergeShardReports } from './merge.ts';
 
 import { exitCodeOf, failureText, summaryText } from './text.ts';

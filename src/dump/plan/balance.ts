@@ -9,7 +9,7 @@ import {
   leaderOf,
   type PlannedRegion,
 } from './layout.ts';
-import type { PlannedStore } from './site.ts';
+import type { PlannedStore } from './planned-store.ts';
 
 /** How many random Regions are tried for a pair of stores. PD also tries Regions at random, and gives up much sooner. */
 const TRIES = 48;

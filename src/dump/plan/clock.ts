@@ -1,7 +1,7 @@
 import { addCount } from '../lists.ts';
 import { costOf } from '../store-limit.ts';
-import { SNAPSHOT_MIB_PER_S } from './pace.ts';
-import type { PlannedStore } from './site.ts';
+import { SNAPSHOT_MIB_PER_S } from './duration.ts';
+import type { PlannedStore } from './planned-store.ts';
 
 /**
  * PD multiplies the data in flight to or from a store by this factor, so that it does not start too many moves (pd:

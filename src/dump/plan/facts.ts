@@ -9,8 +9,8 @@ import { downgradeUnproven } from '../questions/unproven.ts';
 import type { Sentence } from '../words/index.ts';
 import { assumptions } from './assumptions.ts';
 import { storesThatFillUp, type Plan } from './index.ts';
-import { SNAPSHOT_MIB_PER_S } from './pace.ts';
-import { type PlanReport, planReportOf, usdOf } from './published.ts';
+import { SNAPSHOT_MIB_PER_S } from './duration.ts';
+import { type PlanReport, planReportOf, usdOf } from './report.ts';
 import { restartFacts, zoneFacts } from './risks.ts';
 
 /** The share of a disk in use from which PD prefers stores by their free space (`high-space-ratio`). Operators are alerted soon after. */

@@ -5,7 +5,7 @@ import type { Sentence } from '../words/index.ts';
 import type { ClusterChange } from './change.ts';
 import { type Layout, type PlannedRegion, type MoveReason, criticalZones } from './layout.ts';
 import { isStuck, obstacleOf } from './obstacle.ts';
-import { type MinDuration, minMoveDuration, NO_MIN_DURATION } from './pace.ts';
+import { type MinDuration, minMoveDuration, NO_MIN_DURATION } from './duration.ts';
 import { restartRisks, type RestartRisks } from './restart.ts';
 
 /** What a change would do to the whole cluster. Sizes are MiB as PD counts them, before compression. */

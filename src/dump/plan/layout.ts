@@ -5,7 +5,7 @@ import { addCount, unique } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { costOf } from '../store-limit.ts';
 import { isMajority } from '../voting.ts';
-import type { PlannedStore } from './site.ts';
+import type { PlannedStore } from './planned-store.ts';
 
 export interface PlannedReplica extends Replica {
   readonly site: PlannedStore;

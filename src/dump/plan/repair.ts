@@ -4,7 +4,7 @@ import { isolationScore, labelOf } from '../../model/placement/labels.ts';
 import { allowsLeader, type PlacementRule } from '../../model/placement/rules.ts';
 import { type RepairKind, type ImportedSettings, settingThatBlocks } from '../settings.ts';
 import { type PlannedReplica, hasPlannedLeader, type Layout, type PlannedRegion } from './layout.ts';
-import type { PlannedStore } from './site.ts';
+import type { PlannedStore } from './planned-store.ts';
 
 /** The most repair steps for one Region. No Region needs this many; the cap stops rules that undo each other's work. */
 const STEPS_MAX = 40;

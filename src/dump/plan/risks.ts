@@ -5,7 +5,7 @@ import type { Sentence } from '../words/index.ts';
 import { hasMajority } from '../voting.ts';
 import { RESTART_MS } from './change.ts';
 import type { Plan } from './index.ts';
-import type { PlanReport } from './published.ts';
+import type { PlanReport } from './report.ts';
 import type { RestartRisks } from './restart.ts';
 
 /** The facts of a plan about Regions that would stop: on the loss of a zone, or during a rolling restart. */

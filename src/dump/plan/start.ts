@@ -6,7 +6,7 @@ import { simulatedRules } from '../simulated-rules.ts';
 import { hasMajority, isServing, replicaHealthOf, votersOf } from '../voting.ts';
 import type { ClusterUsage } from './disks.ts';
 import { type PlannedReplica, recordCriticalZones, Layout, type PlannedRegion } from './layout.ts';
-import { PlannedStore } from './site.ts';
+import { PlannedStore } from './planned-store.ts';
 
 /**
  * Returns the layout before any move, with the replicas where the imported cluster has them. `changed` must have the Regions of `today`, in

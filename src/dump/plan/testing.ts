@@ -4,7 +4,7 @@ import { importedFrom } from '../testing.ts';
 import { english } from '../words/index.ts';
 import { planFacts } from './facts.ts';
 import { planOf } from './index.ts';
-import { planReportOf } from './published.ts';
+import { planReportOf } from './report.ts';
 
 /** Returns the plan for an invented cluster, with its facts, their English text and the values of `--json`. For tests only. */
 export function planForTest(sketch: ClusterSketch, text: string, ...more: string[]) {

@@ -1,12 +1,12 @@
 import { MIB } from '../../model/settings/setting.ts';
-import { missingRulesWarning } from '../doubt.ts';
+import { missingRulesWarning } from '../missing-rules.ts';
 import { isDead, logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { rulesOfRegion } from '../fit.ts';
 import { sortedUnique, groupBy, maxBy, sum, idsOf } from '../lists.ts';
 import type { Region, Store } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge } from './dated.ts';
+import { adjustForAge } from './log-age.ts';
 import { fact, withoutFalse } from './fact.ts';
 import type { Fact, ListWithFalse } from './fact.ts';
 import { isFull } from '../room.ts';

@@ -4,8 +4,8 @@ import { maxBy } from '../lists.ts';
 import type { LogLine } from '../read/reading.ts';
 import { MINUTE, parseTimeMs, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge, adjustForCheckpoints } from './dated.ts';
-import type { NewerEvidence } from './dated.ts';
+import { adjustForAge, adjustForCheckpoints } from './log-age.ts';
+import type { NewerEvidence } from './log-age.ts';
 import { fact } from './fact.ts';
 import type { Fact, ListWithFalse } from './fact.ts';
 

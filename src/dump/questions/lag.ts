@@ -5,7 +5,7 @@ import { maxByPerKey, maxBy } from '../lists.ts';
 import type { Changefeed, LogLine } from '../read/reading.ts';
 import { ageOf, durationMs, tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge, adjustForCheckpoints } from './dated.ts';
+import { adjustForAge, adjustForCheckpoints } from './log-age.ts';
 import { fact } from './fact.ts';
 import type { Fact, ListWithFalse } from './fact.ts';
 import { describeGapLocks } from './lag-locks.ts';

@@ -1,5 +1,5 @@
 import { allowsLeader } from '../../model/placement/rules.ts';
-import { missingRulesWarning } from '../doubt.ts';
+import { missingRulesWarning } from '../missing-rules.ts';
 import { runsScheduler, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { labelledStore, ruleSetsOf } from '../fit.ts';

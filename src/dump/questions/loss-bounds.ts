@@ -1,4 +1,4 @@
-import { missingRulesWarning } from '../doubt.ts';
+import { missingRulesWarning } from '../missing-rules.ts';
 import { isDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { ruleSetsOf } from '../fit.ts';

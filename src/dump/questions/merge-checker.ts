@@ -1,6 +1,6 @@
 import { isSatisfied } from '../../model/placement/fit.ts';
 import { ruleBoundsIn } from '../../model/placement/rules.ts';
-import { missingRulesWarning } from '../doubt.ts';
+import { missingRulesWarning } from '../missing-rules.ts';
 import { isTiflash, replicasOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { regionFitter } from '../fit.ts';

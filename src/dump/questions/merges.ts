@@ -3,7 +3,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, idsOf } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import type { Sentence } from '../words/index.ts';
-import { adjustForAge } from './dated.ts';
+import { adjustForAge } from './log-age.ts';
 import { fact } from './fact.ts';
 import type { Fact, ListWithFalse } from './fact.ts';
 import { isSmall, mergeVerdicts } from './merge-checker.ts';

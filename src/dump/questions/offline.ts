@@ -1,5 +1,5 @@
 import { isDefaultRule, ruleName } from '../../model/placement/rules.ts';
-import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../doubt.ts';
+import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../missing-rules.ts';
 import { isDead, isDown, isTiflash, replicasOf, zoneOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy, idsOf, withKnownFields, sum } from '../lists.ts';

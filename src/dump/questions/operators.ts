@@ -1,7 +1,7 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, maxByPerKey, groupBy, maxBy, unique } from '../lists.ts';
 import type { Operator } from '../read/reading.ts';
-import { adjustForAge } from './dated.ts';
+import { adjustForAge } from './log-age.ts';
 import { fact } from './fact.ts';
 import type { Fact, ListWithFalse } from './fact.ts';
 

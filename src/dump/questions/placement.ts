@@ -2,7 +2,7 @@ import { placeRegion } from '../../model/placement/choose.ts';
 import { isRuleSatisfied } from '../../model/placement/fit.ts';
 import { ruleName } from '../../model/placement/rules.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
-import { missingRulesWarning } from '../doubt.ts';
+import { missingRulesWarning } from '../missing-rules.ts';
 import { replicasOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { regionFitter, labelledStore, ruleSetsOf, ruleShapeKey } from '../fit.ts';

@@ -3,7 +3,7 @@ import type { LabelConstraint } from '../../model/placement/labels.ts';
 import { RULE_ROLES } from '../../model/placement/rules.ts';
 import type { PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import { readKey } from '../keys.ts';
-import type { JsonContext } from './answers.ts';
+import type { JsonContext } from './json-output.ts';
 import { cellFormatsOf, readCells } from './cells.ts';
 import { fieldsOf, listOf, numberOf, textOf } from './json.ts';
 import type { Fields, Json } from './json.ts';

@@ -1,7 +1,7 @@
 import { durationMs } from '../time.ts';
-import { readJsonOutput } from './answers.ts';
+import { readJsonOutput } from './json-output.ts';
 import { checkSettings } from './config.ts';
-import { completenessOfFilter, completenessOfQuery } from './extent.ts';
+import { completenessOfFilter, completenessOfQuery } from './completeness.ts';
 import { parseGrepOutput, JSON_MEMBER_LINE, JSON_OPENING_LINE } from './grep.ts';
 import { fieldsOf, JsonReader, listOf } from './json.ts';
 import type { Fields, Json } from './json.ts';
@@ -24,8 +24,8 @@ import {
   binaryFormatOf,
   unsupportedKindOfJson,
   unsupportedKindOfLine,
-} from './unread.ts';
-import type { UnsupportedText } from './unread.ts';
+} from './unsupported.ts';
+import type { UnsupportedText } from './unsupported.ts';
 
 /** The largest text that is read: enough for a quarter of a million Regions, as pd-ctl indents them. */
 export const TEXT_BYTES_MAX = 256 * 1_048_576;

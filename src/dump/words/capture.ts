@@ -1,6 +1,6 @@
 import { formatUtc } from '../time.ts';
-import { formatMib, formatSpan } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { formatMib, formatSpan } from './format.ts';
+import type { Ids } from './format.ts';
 import { plural, regionList } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? 'The changefeed' : `Changefeed \`${id}\``);

@@ -1,6 +1,6 @@
 import { formatUtc } from '../time.ts';
-import { formatBytes, dollars, num, formatMib, formatSpan } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { formatBytes, dollars, num, formatMib, formatSpan } from './format.ts';
+import type { Ids } from './format.ts';
 import { pluralWithVerb, regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 /** Formats a store's contents as `60 replicas (12 GiB) and 20 leaders`, leaving out the unknown values. */

@@ -1,5 +1,5 @@
-import { num, formatIds } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { num, formatIds } from './format.ts';
+import type { Ids } from './format.ts';
 
 /** Formats a count with its noun, such as `1 Region` or `1,200 Regions`. */
 export const plural = (count: number, noun: string): string =>

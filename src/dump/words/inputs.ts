@@ -1,6 +1,6 @@
 import type { CellFormat, CellLocationKind } from '../read/reading.ts';
-import { formatNames, num, formatMib, formatIds } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { formatNames, num, formatMib, formatIds } from './format.ts';
+import type { Ids } from './format.ts';
 import { plural, storeList } from './grammar.ts';
 
 const unread = (what: string, instead: string) => (name: string, line: number) =>

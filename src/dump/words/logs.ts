@@ -1,6 +1,6 @@
 import { formatUtc } from '../time.ts';
-import { formatNames, num, formatIds, formatSpan } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { formatNames, num, formatIds, formatSpan } from './format.ts';
+import type { Ids } from './format.ts';
 import { regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? 'A changefeed' : `Changefeed \`${id}\``);

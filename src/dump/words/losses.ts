@@ -1,5 +1,5 @@
-import { num, formatMib } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { num, formatMib } from './format.ts';
+import type { Ids } from './format.ts';
 import { pluralWithVerb, plural, storeList } from './grammar.ts';
 
 function outcome(least: number, most: number): string {

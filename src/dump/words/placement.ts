@@ -1,5 +1,5 @@
-import { num, formatSpan, tenths } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { num, formatSpan, tenths } from './format.ts';
+import type { Ids } from './format.ts';
 import { regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 const PASTE = 'Paste `pd-ctl config placement-rules show`.';

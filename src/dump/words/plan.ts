@@ -1,5 +1,5 @@
-import { dollars, num, percent, formatMib, formatIds, formatSpan } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { dollars, num, percent, formatMib, formatIds, formatSpan } from './format.ts';
+import type { Ids } from './format.ts';
 import { pluralWithVerb, regionsHave, plural, regionList, storeList } from './grammar.ts';
 
 const sentenceCase = (words: string): string => words.replace(/^./, (first) => first.toUpperCase());

@@ -1,5 +1,5 @@
-import { formatBytes, num, formatShare, formatMib, formatSpan } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { formatBytes, num, formatShare, formatMib, formatSpan } from './format.ts';
+import type { Ids } from './format.ts';
 import { plural, regionList, storeList } from './grammar.ts';
 
 /** English sentences on how PD schedules leaders, hot spots and small Regions, and on what prevents it. */

@@ -1,6 +1,6 @@
 import { formatUtc } from '../time.ts';
-import { num, formatMib } from './figures.ts';
-import type { Ids } from './figures.ts';
+import { num, formatMib } from './format.ts';
+import type { Ids } from './format.ts';
 import { plural, regionList, storeList } from './grammar.ts';
 
 /** English sentences on what was read, what is missing, and how a simulation differs from the real cluster. */

@@ -17,7 +17,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import type { World } from '../../sim/world.ts';
 import { boundsByRegions, boundsByWrites, tsOfTarget } from '../../systems/ticdc/index.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { pdTimeUs } from '../run/watch.ts';
+import { pdTimeUs } from '../run/monitors.ts';
 import { Builder } from '../servers/builder.ts';
 import { captures, cdcOwner, joinCapture, nextCaptureId } from '../servers/captures.ts';
 import { infoOfChangefeed, sinkOfChangefeed } from '../servers/changefeeds.ts';

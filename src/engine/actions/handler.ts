@@ -8,7 +8,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import type { Failover } from '../recovery/index.ts';
-import type { OrderTracker } from './follow-up.ts';
+import type { OrderTracker } from './order-tracker.ts';
 import type { Order } from './plans.ts';
 import type { RollingRestart } from './rolling-restart.ts';
 import type { DdlJob, CommittedDdlJob } from '../../model/catalogue.ts';

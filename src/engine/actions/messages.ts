@@ -1,7 +1,7 @@
 import type { MessageStatement } from '../../model/actions/messages.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss } from '../../sim/prospects.ts';
+import { isLoss } from '../../sim/delivery-forecast.ts';
 import { delayMessage, dropMessage, duplicateMessage } from '../../sim/tamper.ts';
 import type { World } from '../../sim/world.ts';
 import { labelOf } from '../servers/flights.ts';

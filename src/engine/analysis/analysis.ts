@@ -26,10 +26,10 @@ import {
 } from '../../scenario/workloads/traits.ts';
 import { sampleReaders } from '../reads/index.ts';
 import { crossZoneBytesOf } from '../run/rates.ts';
-import { CaptionTracker } from '../run/beats.ts';
+import { CaptionTracker } from '../run/caption-tracker.ts';
 import { farthestUs } from '../../scenario/document/distances.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { configDeviationsOf } from '../../scenario/document/pace.ts';
+import { configDeviationsOf } from '../../scenario/document/deviations.ts';
 import { Alerts } from '../metrics/alerts.ts';
 import { Collector } from '../metrics/collector.ts';
 import {
@@ -42,12 +42,12 @@ import { StreamStats } from '../streaming/index.ts';
 import type { CheckResults } from './findings.ts';
 import { HeatMapRecorder } from './heat.ts';
 import { ImportedClusterCounter } from './imported-counter.ts';
-import { CheckRunner } from './judges.ts';
-import { CrossZoneLagMeter } from './freshness.ts';
+import { CheckRunner } from './check-runner.ts';
+import { CrossZoneLagMeter } from './cross-zone-lag.ts';
 import { Series } from './series.ts';
 import { TransactionMeter } from './transactions.ts';
 import { Totals } from './totals.ts';
-import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { lagUs, pdTimeUs } from '../run/monitors.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 import type { ReaderTotals } from '../reads/index.ts';

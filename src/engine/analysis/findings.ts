@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { ToolError } from '../../model/words/tools.ts';
-import { violationEvent } from './judges.ts';
+import { violationEvent } from './check-runner.ts';
 import { DeltaLists } from './delta-lists.ts';
 
 /** The results of the checks at one position of the trace. */

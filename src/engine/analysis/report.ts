@@ -14,7 +14,7 @@ import type { Analysis } from './analysis.ts';
 import type { Run } from '../run/run.ts';
 import { clients, unansweredAgesIn } from '../servers/clients.ts';
 import { replicationReportOf } from './replication.ts';
-import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { lagUs, pdTimeUs } from '../run/monitors.ts';
 import { caveatWarnings, reportedCaveats, warningsOf } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;

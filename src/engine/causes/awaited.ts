@@ -23,8 +23,8 @@ import {
   withChainLink,
   WEIGHT_US,
   normalWork,
-} from './finding.ts';
-import type { WaitObstacle, MaybeObstacle } from './finding.ts';
+} from './wait-obstacle.ts';
+import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import {
   roundTripObstacle,
   diskObstacle,
@@ -33,7 +33,7 @@ import {
   workerObstacle,
 } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import {
   applyObstacle,
   mergeObstacle,

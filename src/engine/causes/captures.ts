@@ -14,11 +14,11 @@ import {
   allMembersObstacle,
   withChainLink,
   WEIGHT_US,
-} from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+} from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { etcdWriteObstacle, etcdObstacle, etcdPathObstacle } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 
 export function captureWaits(process: ProcessId, changefeed: ChangefeedId, at: RunMoment): CaptureWaits {
   return at.once(`${process} ${changefeed}`, () => captureActor(at.world.process(process)).waits(changefeed));

@@ -14,7 +14,7 @@ import {
   changefeedObstacle,
   preparingObstacle,
 } from './changefeed.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { overrideResult, formatCause, scriptRunnerFor, SETTLED_AT, tinyScenario } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario());

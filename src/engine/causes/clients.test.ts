@@ -6,7 +6,7 @@ import { readerActor } from '../reads/readers.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { readerCause, slowRequests, writeWaits } from './clients.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { overrideResult, formatCause, NO_CHANGEFEED, scriptRunnerFor, tinyScenario } from './testing.ts';
 import type { Script } from './testing.ts';
 

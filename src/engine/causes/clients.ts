@@ -8,11 +8,19 @@ import { readerActor } from '../reads/readers.ts';
 import { isRecovering } from '../recovery/index.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { awaitedObstacle } from './awaited.ts';
-import { causeOf, obstacleFrom, heaviest, ifLateOrStop, isStop, WEIGHT_US, normalWork } from './finding.ts';
-import type { WaitObstacle, MaybeObstacle } from './finding.ts';
+import {
+  causeOf,
+  obstacleFrom,
+  heaviest,
+  ifLateOrStop,
+  isStop,
+  WEIGHT_US,
+  normalWork,
+} from './wait-obstacle.ts';
+import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { writeObstacle, regionLeadership, replicaWaitsAt } from './region.ts';
 
 /** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */

@@ -10,11 +10,11 @@ import { serverObstacle } from './awaited.ts';
 import { captureEtcdObstacle, captureOwnership } from './captures.ts';
 import { changefeedObstacle, preparingObstacle } from './changefeed.ts';
 import { slowRequests } from './clients.ts';
-import { heaviest, withChainLink } from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+import { heaviest, withChainLink } from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle, workerObstacle } from './obstacles.ts';
 import { pdObstacle } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 

@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { heaviest, isStop, lightest, majorityObstacle } from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+import { heaviest, isStop, lightest, majorityObstacle } from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 
 /** A Raft group: the replicas of a Region, or the members of etcd. */
 export interface RaftGroup {

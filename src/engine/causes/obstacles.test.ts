@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
-import { WEIGHT_US } from './finding.ts';
+import { WEIGHT_US } from './wait-obstacle.ts';
 import {
   roundTripObstacle,
   clockObstacle,

@@ -4,11 +4,11 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { matchesEndpoint } from '../../sim/condition.ts';
-import { isReconnecting } from '../../sim/prospects.ts';
+import { isReconnecting } from '../../sim/delivery-forecast.ts';
 import { hasDisk } from '../servers/stores.ts';
-import { obstacleFrom, heaviest, isStop, WEIGHT_US, normalWork } from './finding.ts';
-import type { WaitObstacle, MaybeObstacle } from './finding.ts';
-import type { RunMoment } from './present.ts';
+import { obstacleFrom, heaviest, isStop, WEIGHT_US, normalWork } from './wait-obstacle.ts';
+import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
+import type { RunMoment } from './run-moment.ts';
 
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 

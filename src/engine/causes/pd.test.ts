@@ -9,7 +9,7 @@ import {
   pdTimeObstacle,
   etcdPathObstacle,
 } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import {
   overrideResult,
   formatCause,

@@ -11,12 +11,12 @@ import {
   lightest,
   allMembersObstacle,
   withChainLink,
-} from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+} from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { leadershipOf, quorumObstacle, leaderPathObstacle } from './group.ts';
 import type { RaftGroup, Leadership } from './group.ts';
 import { roundTripObstacle, clockObstacle, diskObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 
 /** Returns what keeps `asker` from getting an answer from PD. `member` is the PD member that it talks to. */
 export function pdRequestObstacle(asker: ProcessId, member: ProcessId, at: RunMoment): MaybeObstacle {

@@ -3,8 +3,8 @@ import { must } from '../../base/assert.ts';
 import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
-import { obstacleFrom } from './finding.ts';
-import type { RunMoment } from './present.ts';
+import { obstacleFrom } from './wait-obstacle.ts';
+import type { RunMoment } from './run-moment.ts';
 import {
   applyObstacle,
   checkLeaderObstacle,

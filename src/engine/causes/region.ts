@@ -5,13 +5,13 @@ import { STORAGE_LANE } from '../../systems/tikv/index.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
-import { endedBy, obstacleFrom, heaviest, isStop, withChainLink, normalWork } from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+import { endedBy, obstacleFrom, heaviest, isStop, withChainLink, normalWork } from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { leadershipOf, quorumObstacle, leaderPathObstacle } from './group.ts';
 import type { RaftGroup, Leadership } from './group.ts';
 import { roundTripObstacle, diskObstacle, workerObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 
 /** Returns a Region's leader, or else why it has none. */
 export function regionLeadership(region: Region, at: RunMoment): Leadership {

@@ -7,7 +7,7 @@ import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
 import { spanLateUs } from './lateness.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { isRangeLate, rangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
 import {
   overrideResult,

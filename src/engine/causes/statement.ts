@@ -2,10 +2,10 @@ import type { ProcessId } from '../../model/ids.ts';
 import { frontendOf, metaOf, storageOf } from '../../model/streaming/spec.ts';
 import { clustersOf, viewPositions } from '../streaming/index.ts';
 import { serverObstacle } from './awaited.ts';
-import { heaviest, normalWork } from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+import { heaviest, normalWork } from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 import { viewObstacle } from './view.ts';
 
 /** Returns what blocks the SQL statement that a front end runs, and so those queued behind it: the storage, the meta node or a view. */

@@ -7,10 +7,18 @@ import type { ViewPosition } from '../streaming/index.ts';
 import { serverObstacle } from './awaited.ts';
 import { captureOwnership } from './captures.ts';
 import { changefeedObstacle } from './changefeed.ts';
-import { causeOf, endedBy, obstacleFrom, heaviest, isStop, withChainLink, normalWork } from './finding.ts';
-import type { MaybeObstacle } from './finding.ts';
+import {
+  causeOf,
+  endedBy,
+  obstacleFrom,
+  heaviest,
+  isStop,
+  withChainLink,
+  normalWork,
+} from './wait-obstacle.ts';
+import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, linkObstacle, processObstacle } from './obstacles.ts';
-import type { RunMoment } from './present.ts';
+import type { RunMoment } from './run-moment.ts';
 
 /**
  * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function

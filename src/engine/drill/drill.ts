@@ -10,12 +10,12 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { whyImpossible } from '../actions/index.ts';
 import { Analysis } from '../analysis/analysis.ts';
-import { violationEvent } from '../analysis/judges.ts';
+import { violationEvent } from '../analysis/check-runner.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { undoSqlOf } from '../recovery/index.ts';
-import { LossEstimator } from './prospects.ts';
+import { LossEstimator } from './loss-estimator.ts';
 
 /** A computation that yields now and then, so that the page can do other work in between. */
 export type YieldingWork<T> = Generator<void, T>;

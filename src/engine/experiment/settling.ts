@@ -7,9 +7,9 @@ import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
-import { isStop } from '../causes/finding.ts';
+import { isStop } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import { RunMoment } from '../causes/present.ts';
+import { RunMoment } from '../causes/run-moment.ts';
 import { LAG_MIN_US } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 

@@ -11,7 +11,7 @@ import type { Run } from '../run/run.ts';
 import { streamOutlines } from '../streaming/index.ts';
 import { greatest, samplesOf } from './age-log.ts';
 import type { Meter } from './meter.ts';
-import { viewsHitByCommands } from '../../model/streaming/troubled.ts';
+import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
 
 /** Views that checkpoint separately also restart separately, so one failure may leave several records within this time. */
 const ONE_FAILURE_US = US_PER_S;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { traceOf, violationOf } from '../../model/fork-testing.ts';
 import { chooseEvents, recordsBefore } from './choose.ts';
-import type { RuleEventKinds } from './concerns.ts';
+import type { RuleEventKinds } from './rule-events.ts';
 import { searchOf, timesOf } from './testing.ts';
 
 /** Its evidence is the last two writes of key `a`, and the last read. */

@@ -1,10 +1,10 @@
 import type { CardKind, TimedViolation } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { RuleEventKinds } from './concerns.ts';
+import type { RuleEventKinds } from './rule-events.ts';
 import { unrelatedTo, isTurningPoint, RULE_STEP_BONUS, relevanceTo } from './relevance.ts';
 import type { StepSearchResult } from './search.ts';
 import { namedWrite, ofKind, type CardRecord } from './lookups.ts';
-import { evidenceLookupsOf } from './witnesses.ts';
+import { evidenceLookupsOf } from './evidence.ts';
 
 /** The maximum number of cards in an explanation, including the card of the rule's step. */
 const CARDS_MAX = 6;

@@ -3,13 +3,13 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { cardsOf } from './cards.ts';
 import { chooseEvents, recordsBefore } from './choose.ts';
 import { commandsNotOnCards, schemaCommandsOf, withoutUnneededFaults } from './commands.ts';
-import { EVENT_KINDS_BY_RULE } from './concerns.ts';
+import { EVENT_KINDS_BY_RULE } from './rule-events.ts';
 import { historyOf } from './history/index.ts';
 import { findNeededCommands } from './needs.ts';
 import { checksToHold, rootViolationOf } from './origin.ts';
 import { retrialsOf } from './retrials.ts';
 import { findRuleStep, recordViolation } from './search.ts';
-import { evidenceLookupsOf } from './witnesses.ts';
+import { evidenceLookupsOf } from './evidence.ts';
 import { withProgressRange, type SlicedWork } from './work.ts';
 
 export { findRule, judgeRule } from './rule.ts';

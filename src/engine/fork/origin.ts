@@ -1,5 +1,5 @@
 import type { TimedViolation } from '../../model/fork.ts';
-import { evidenceLookupsOf } from './witnesses.ts';
+import { evidenceLookupsOf } from './evidence.ts';
 
 /** The violations that compare whole tables, and so are reported long after the event that caused them. */
 const OF_TOTALS = [

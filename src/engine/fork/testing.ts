@@ -2,7 +2,7 @@ import type { TimedViolation, SentMessage } from '../../model/fork.ts';
 import { ms, traceOf, type Trace } from '../../model/fork-testing.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { HistoryScope } from './history/focus.ts';
+import { HistoryScope } from './history/scope.ts';
 import type { HandledItem } from './recording.ts';
 import type { StepSearchResult } from './search.ts';
 import type { SlicedWork } from './work.ts';

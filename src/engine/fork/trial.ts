@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createCheckRunner } from '../analysis/analysis.ts';
 import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
-import { violationEvent, type CheckRunner } from '../analysis/judges.ts';
+import { violationEvent, type CheckRunner } from '../analysis/check-runner.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 

@@ -1,4 +1,4 @@
-import type { SqlHistory, SqlHistoryPosition } from '../../model/committed.ts';
+import type { SqlHistory, SqlHistoryPosition } from '../../model/sql-history.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
 import { sqlServerActor } from '../servers/targets.ts';

@@ -1,5 +1,5 @@
 import type { Cause } from '../../model/cause.ts';
-import { RunMoment } from '../causes/present.ts';
+import { RunMoment } from '../causes/run-moment.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import type { ChangefeedPosition } from '../outcome/positions.ts';
 import { readsRow } from '../reads/index.ts';
@@ -33,7 +33,7 @@ import { etcdRow } from '../servers/etcd.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { transactionsRow } from '../servers/transactions.ts';
-import { lagUs } from '../run/watch.ts';
+import { lagUs } from '../run/monitors.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
 import type { CheckResults } from '../analysis/findings.ts';

@@ -4,7 +4,7 @@ import { formatDuration, formatInstant } from '../../model/time.ts';
 import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import { changefeedCause } from '../causes/changefeed.ts';
-import { RunMoment } from '../causes/present.ts';
+import { RunMoment } from '../causes/run-moment.ts';
 import { changefeedLagUs } from '../outcome/delivery.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';
 import { targetRows } from '../servers/targets.ts';

@@ -6,10 +6,10 @@ import type { Delivery } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { lateUsOf } from '../causes/changefeed.ts';
-import { causeOf, isStop } from '../causes/finding.ts';
+import { causeOf, isStop } from '../causes/wait-obstacle.ts';
 import { regionLateUs, spanLateUs } from '../causes/lateness.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import type { RunMoment } from '../causes/present.ts';
+import type { RunMoment } from '../causes/run-moment.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 

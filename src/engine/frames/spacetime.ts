@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery, QueueItem } from '../../sim/item.ts';
-import { isLoss, type DeliveryForecast } from '../../sim/prospects.ts';
+import { isLoss, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import { familyOf, labelOf, batchPartFor, regionOf, shapeOf } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';

@@ -11,7 +11,7 @@ import type { World } from '../../sim/world.ts';
 import type { Lease } from '../../systems/etcd/leases.ts';
 import type { StoreActor } from '../../systems/tikv/index.ts';
 import type { Run } from '../run/run.ts';
-import { pdTimeUs } from '../run/watch.ts';
+import { pdTimeUs } from '../run/monitors.ts';
 import { captureActor } from '../servers/captures.ts';
 import { etcdLeases } from '../servers/etcd.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../../../tests/goldens.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { Run } from '../run/run.ts';
-import { RunMonitors } from '../run/watch.ts';
+import { RunMonitors } from '../run/monitors.ts';
 import { buildWorld } from '../servers/build.ts';
 import { storyOf } from '../testing.ts';
 

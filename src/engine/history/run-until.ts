@@ -4,7 +4,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
 import { concernsRegion, involvesProcess, eventHasText } from './trace-store.ts';
 import type { DescribeEvent } from './trace-store.ts';
-import type { Lags } from '../run/watch.ts';
+import type { Lags } from '../run/monitors.ts';
 
 /** Detects the record or sample at which the condition of `runUntil` becomes true. */
 export class ConditionWatcher {

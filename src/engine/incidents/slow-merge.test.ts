@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CDC_CLUSTER } from '../../scenario/library/captured.ts';
+import { CDC_CLUSTER } from '../../scenario/library/cdc-cluster.ts';
 import { replayIncident } from './testing.ts';
 
 /** The lost keys match those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the merge's target. */

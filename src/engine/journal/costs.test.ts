@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Disruption } from '../../model/cost.ts';
+import type { Disruption } from '../../model/disruption.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { outagesOf, spikesOf } from './costs.ts';

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { haveSameRoot, rootsOf } from '../../model/cause.ts';
-import type { Disruption, DisruptionCause, SpikePeak } from '../../model/cost.ts';
+import type { Disruption, DisruptionCause, SpikePeak } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';

@@ -10,7 +10,7 @@ import type { ReadHistory } from '../reads/history.ts';
 import { Meter } from '../figures/meter.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { LagId, LagWaterfall, WriteId } from '../../model/waterfall.ts';
-import type { Disruption } from '../../model/cost.ts';
+import type { Disruption } from '../../model/disruption.ts';
 import type { AgeLog } from '../figures/age-log.ts';
 import { lagRows } from '../waterfall/lag.ts';
 import { CauseLog } from './cause-log.ts';

@@ -6,7 +6,7 @@ import type { ClientDo } from '../../systems/client/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
-import { isSettled } from '../outcome/rest.ts';
+import { isSettled } from '../outcome/idle.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 import { stateOfChangefeed } from '../servers/changefeeds.ts';

@@ -7,7 +7,7 @@ import { PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { firstDivergenceOf } from '../../scenario/document/parting.ts';
+import { firstDivergenceOf } from '../../scenario/document/divergence.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { differencesOf, checkDifferences, repeatedEffects, withFailedWrites } from './effects.ts';

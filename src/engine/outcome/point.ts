@@ -2,7 +2,7 @@ import { actionStatement } from '../../model/actions/index.ts';
 import { describeWait, waitsOf } from '../../model/cause.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import type { Outcome } from '../../model/outcome.ts';
-import { describeCommandProblems, describeOutcome } from '../../model/tell-outcome.ts';
+import { describeCommandProblems, describeOutcome } from '../../model/describe-outcome.ts';
 import {
   buildPointFigures,
   isLowerBound,

@@ -17,7 +17,7 @@ import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { regionAt } from '../servers/pd.ts';
 import type { GapInterval, GapKeys } from './gaps.ts';
 import { ALL_KEYS, gapCauseOf, Gaps } from './gaps.ts';
-import type { TimeThresholds } from './patience.ts';
+import type { TimeThresholds } from './thresholds.ts';
 import { Outages } from './outages.ts';
 import { isRefusalOver, withRefusal } from './refusals.ts';
 import type { RefusalPeriod } from './refusals.ts';

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { Delivery, Outcome } from '../../model/outcome.ts';
-import { describeOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/describe-outcome.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';

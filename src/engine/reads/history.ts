@@ -11,7 +11,7 @@ import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { lagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 import { crossAzBytesOf } from './tallies.ts';

@@ -8,7 +8,7 @@ import { countWithNoun } from '../../model/words/amounts.ts';
 import type { Failure } from '../../model/words/clients.ts';
 import { usdOf } from '../analysis/bill.ts';
 import { readerCause } from '../causes/clients.ts';
-import type { RunMoment } from '../causes/present.ts';
+import type { RunMoment } from '../causes/run-moment.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 

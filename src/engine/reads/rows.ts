@@ -10,11 +10,11 @@ import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { accountsOf, firstBank, readersOf } from '../../scenario/workloads/traits.ts';
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
-import { causeOf } from '../causes/finding.ts';
-import { RunMoment } from '../causes/present.ts';
+import { causeOf } from '../causes/wait-obstacle.ts';
+import { RunMoment } from '../causes/run-moment.ts';
 import { safeTsObstacle } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
-import { lagUs, pdTimeUs } from '../run/watch.ts';
+import { lagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 

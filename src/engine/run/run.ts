@@ -7,13 +7,13 @@ import { continuedAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { judgeDemand } from '../liveness/index.ts';
-import { isAtRest, isTargetComplete, nextIdleState } from '../outcome/rest.ts';
+import { isAtRest, isTargetComplete, nextIdleState } from '../outcome/idle.ts';
 import type { WriteListener } from '../outcome/service.ts';
-import { ScheduleRunner } from './conductor.ts';
+import { ScheduleRunner } from './schedule-runner.ts';
 import type { CheckResults } from '../analysis/findings.ts';
 import { SAMPLE_US } from './rates.ts';
 import { judgeRehearsal } from './rehearsal.ts';
-import type { RunMonitors } from './watch.ts';
+import type { RunMonitors } from './monitors.ts';
 
 /** Observes and checks a run. It is not part of the run's state. */
 export interface RunChecker {

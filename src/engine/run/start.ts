@@ -4,7 +4,7 @@ import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { buildWorld } from '../servers/build.ts';
 import { Run } from './run.ts';
-import { RunMonitors } from './watch.ts';
+import { RunMonitors } from './monitors.ts';
 
 /** Creates the run of a document at time 0, with its commands sorted. Fails with a one-line message if the cluster cannot be built. */
 export function startRun(scenario: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {

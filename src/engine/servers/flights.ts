@@ -4,7 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { SERVERS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
-import { isLoss, isReconnecting, type DeliveryForecast } from '../../sim/prospects.ts';
+import { isLoss, isReconnecting, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';

@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
-import { describeOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/describe-outcome.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';

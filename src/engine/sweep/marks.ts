@@ -1,4 +1,4 @@
-import type { CoverageHit, CoveragePointId } from '../../model/sometimes.ts';
+import type { CoverageHit, CoveragePointId } from '../../model/coverage-points.ts';
 import type { Engine } from '../api.ts';
 
 /** Returns a map of where the run first reaches each coverage point, which fills as the run plays. `onEach` is also called for later hits. */

@@ -18,7 +18,7 @@ import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { readersOf } from '../../scenario/workloads/traits.ts';
 import type { Engine } from '../api.ts';
-import { completeTarget } from './nemesis/aim.ts';
+import { completeTarget } from './nemesis/target.ts';
 import { electionUsOf } from './nemesis/chance.ts';
 import { drawFault } from './nemesis/faults.ts';
 import { healAll } from './nemesis/healing.ts';

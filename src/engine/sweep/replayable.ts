@@ -1,7 +1,7 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { LinkFingerprint } from '../../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../../scenario/link/fingerprint.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 

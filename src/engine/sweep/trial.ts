@@ -11,7 +11,7 @@ import { formatTimed } from '../../scenario/actions/index.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { stuckAfterUs } from '../../scenario/document/stuck-after.ts';
-import type { LinkFingerprint } from '../../scenario/link/run-print.ts';
+import type { LinkFingerprint } from '../../scenario/link/fingerprint.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import type { Tally } from './agents.ts';
@@ -25,7 +25,7 @@ import { playMix, playNemesis, playUntilIdle } from './play.ts';
 import { replayableFailure, withRecoveryChecks } from './replayable.ts';
 import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../model/sometimes.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../model/coverage-points.ts';
 
 /** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
 export interface Failure {

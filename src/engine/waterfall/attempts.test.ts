@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { WaitKind } from '../../model/waterfall.ts';
 import type { Failure } from '../../model/words/clients.ts';
-import { obstacleFrom } from '../causes/finding.ts';
+import { obstacleFrom } from '../causes/wait-obstacle.ts';
 import { Attempts } from './attempts.ts';
 import type { Activity } from './attempts.ts';
 

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TxnPhase } from '../../model/txn.ts';
 import type { Bar, Obstacle, WaitKind, WaterfallRow } from '../../model/waterfall.ts';
 import type { Failure } from '../../model/words/clients.ts';
-import type { MaybeObstacle } from '../causes/finding.ts';
+import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 
 /** What a write is waiting for between two queue items of the run. */
 export interface Activity {

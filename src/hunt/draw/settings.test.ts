@@ -6,7 +6,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withGcSafeForLateFeeds } from './settings.ts';
 import { Rng } from '../../base/rng.ts';
-import { withStressedSettings } from '../strain.ts';
+import { withStressedSettings } from '../stress.ts';
 
 type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
 

@@ -5,9 +5,9 @@ import { US_PER_S } from '../../model/time.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { logUniformUs, pick } from '../chance.ts';
-import { drawTemporaryFault } from './hindrances.ts';
+import { drawTemporaryFault } from './faults.ts';
 import { drawOperation, regionOperations } from './operations.ts';
-import { drawIncidentSite, type IncidentSite } from './place.ts';
+import { drawIncidentSite, type IncidentSite } from './site.ts';
 
 /** Draws the commands of an incident, with times relative to the first command. */
 type Incident = (place: IncidentSite) => readonly ScenarioCommand[];

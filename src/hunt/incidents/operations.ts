@@ -4,7 +4,7 @@ import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { firstBank, readersOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../chance.ts';
-import type { IncidentSite } from './place.ts';
+import type { IncidentSite } from './site.ts';
 
 /** The steps of one thing that an operator or a client does, in their order. */
 type Operation = readonly Action[];

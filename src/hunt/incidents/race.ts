@@ -4,9 +4,9 @@ import type { SimTime } from '../../model/time.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { logUniformUs, pick } from '../chance.ts';
-import { drawTemporaryFault } from './hindrances.ts';
+import { drawTemporaryFault } from './faults.ts';
 import { regionOperations } from './operations.ts';
-import { drawIncidentSite, type IncidentSite } from './place.ts';
+import { drawIncidentSite, type IncidentSite } from './site.ts';
 
 /**
  * Draws operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and after the last one

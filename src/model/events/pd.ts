@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
 import type { CancelStatement, OperatorStatement, RecoveryStatement } from '../words/operators.ts';
-import type { PdIdleReason } from '../words/rests.ts';
+import type { PdIdleReason } from '../words/pd-idle.ts';
 import type { NoTimestampReason, StepDownReason } from '../words/servers.ts';
 
 /** Trace events of PD and timestamps: the TSO, operators, GC safe points, and the stores' causal timestamp providers. */

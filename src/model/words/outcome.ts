@@ -34,7 +34,7 @@ export type ReaderClause = StatementOf<ReaderSentences>;
 /** The Regions that a sentence names: their ids, or for a sampled cluster only the number of real Regions that they represent. */
 export type NamedRegions = readonly RegionId[] | number;
 
-/** Whole sentences about an outcome; `tell-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
+/** Whole sentences about an outcome; `describe-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
 type SummarySentences = {
   'outcome.nothing-yet': [];
   'outcome.no-writes': [];

@@ -8,7 +8,7 @@ import { parseJson } from './json.ts';
 import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { withDependentDefaults } from './dependent-defaults.ts';
-import { placeDefaultsInZones } from './own-zones.ts';
+import { placeDefaultsInZones } from './default-zones.ts';
 import { formatIssue } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';

@@ -1,4 +1,4 @@
-import { at, scriptedStory } from './drill.ts';
+import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of the Raft paper's figure 2 rule that a peer must persist its state before it answers. */
 export const ackBeforeDisk = scriptedStory({

@@ -1,5 +1,5 @@
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './captured.ts';
-import { at } from './drill.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { at } from './scripted-story.ts';
 import { story } from './story.ts';
 
 export const addressReused = story({

@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story in which PD moves replicas to empty stores. */
 export const balance = scriptedStory({

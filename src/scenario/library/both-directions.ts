@@ -1,7 +1,7 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { CDC_CLUSTER } from './captured.ts';
-import { at } from './drill.ts';
+import { CDC_CLUSTER } from './cdc-cluster.ts';
+import { at } from './scripted-story.ts';
 import { story } from './story.ts';
 
 const BANK = {

@@ -1,6 +1,6 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
 const unheard = (store: number): ScenarioCommand => ({

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
-import { cutBetween } from './line-faults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { cutBetween } from './link-faults.ts';
 
 const TICK_US = 50 * US_PER_MS;
 

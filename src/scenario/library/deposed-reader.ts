@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory } from './drill.ts';
+import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of why a read index is valid only once a quorum has confirmed the leader (Raft thesis, 6.4). */
 export const deposedReader = scriptedStory({

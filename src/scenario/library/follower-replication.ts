@@ -1,6 +1,6 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
-import { cutBetween, cutOneWay } from './line-faults.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
+import { cutBetween, cutOneWay } from './link-faults.ts';
 import type { Story } from './story.ts';
 
 /** The stories of follower replication (tikv/rfcs#98), which was proposed for TiKV and never shipped. */

@@ -1,4 +1,4 @@
-import { at, scriptedStory } from './drill.ts';
+import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of tikv#15035: a restarted store's vote breaks its leader's lease. */
 export const forgottenLease = scriptedStory({

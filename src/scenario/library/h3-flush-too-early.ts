@@ -1,4 +1,4 @@
-import { CDC_CLUSTER } from './captured.ts';
+import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';

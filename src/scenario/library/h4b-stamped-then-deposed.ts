@@ -1,4 +1,4 @@
-import { CDC_CLUSTER } from './captured.ts';
+import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 
 /** The second story of tikv#13520: a write is stamped in one term, and proposed in a later one. */

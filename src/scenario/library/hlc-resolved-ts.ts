@@ -1,4 +1,4 @@
-import { CDC_CLUSTER } from './captured.ts';
+import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { HLC_CONFIG, cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.ts';
 
 export const hlcResolvedTs = timestampStory({

@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story in which one store serves all requests until its Region is split by load and a leader is moved. */
 export const hotRegion = scriptedStory({

@@ -1,5 +1,5 @@
-import { at, scriptedStory, healFault } from './drill.ts';
-import { delayedTransferCommands, TRANSFER_CAPTION } from './late-order.ts';
+import { at, scriptedStory, healFault } from './scripted-story.ts';
+import { delayedTransferCommands, TRANSFER_CAPTION } from './delayed-transfer.ts';
 
 /** The story of Raft's election restriction (Raft paper, 5.4.1). */
 export const incompleteLog = scriptedStory({

@@ -1,6 +1,6 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, healFault } from './drill.ts';
-import { cutBetween, cutOneWay, slowOneWay } from './line-faults.ts';
+import { at, scriptedStory, healFault } from './scripted-story.ts';
+import { cutBetween, cutOneWay, slowOneWay } from './link-faults.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of joint consensus (Raft paper, 6). */

@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 import { withProductionKeepalive } from './story.ts';
 
 /** The story of etcd#20418: a leader is paused, and an old reply to its heartbeat arrives late. */

@@ -1,4 +1,4 @@
-import { at, scriptedStory } from './drill.ts';
+import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of why a peer holds a pre-vote before it campaigns (Raft thesis, 9.6). */
 export const lonelyCandidate = scriptedStory({

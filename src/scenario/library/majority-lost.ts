@@ -1,4 +1,4 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of tikv#10483: two of three replicas are lost, and the third must carry on. */
 export const majorityLost = scriptedStory({

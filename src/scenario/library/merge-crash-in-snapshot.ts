@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#7027: a store crashes while a merged Region's snapshot replaces the Regions that it covers. */
 export const mergeCrashInSnapshot = scriptedStory({

@@ -1,4 +1,4 @@
-import { at, scriptedStory, stallLane, healFault } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#6460: a merge is attempted twice, while one peer is still at the first attempt. */
 export const mergeGenerations = scriptedStory({

@@ -1,4 +1,4 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of the operations that race with splits and merges in the real system. */
 export const mergeMeetsTransfer = scriptedStory({

@@ -1,4 +1,4 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#5868: a store restarts in the middle of a merge. */
 export const mergeRestart = scriptedStory({

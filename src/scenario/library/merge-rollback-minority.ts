@@ -1,4 +1,4 @@
-import { at, scriptedStory, stallLane, healFault } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#6584: only a majority may roll a merge back. */
 export const mergeRollbackMinority = scriptedStory({

@@ -1,8 +1,8 @@
 import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, healFault } from './drill.ts';
-import { delayedTransferCommands, TRANSFER_CAPTION } from './late-order.ts';
-import { cutBetween, slowOneWay } from './line-faults.ts';
+import { at, scriptedStory, healFault } from './scripted-story.ts';
+import { delayedTransferCommands, TRANSFER_CAPTION } from './delayed-transfer.ts';
+import { cutBetween, slowOneWay } from './link-faults.ts';
 
 /** Six puts sent directly to store 1, 10 ms apart, so that each is its own log entry. */
 const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((key, i) => ({

@@ -1,5 +1,5 @@
 import type { ScenarioCommand } from '../document/document.ts';
-import { at, scriptedStory, healFault, stallDisk } from './drill.ts';
+import { at, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
 
 function put(when: number, value: string): ScenarioCommand {
   return { at: at(when), do: 'put', key: 'a', value };

@@ -1,4 +1,4 @@
-import { at, scriptedStory, stallLane, healFault } from './drill.ts';
+import { at, scriptedStory, stallLane, healFault } from './scripted-story.ts';
 
 /** The story of tikv#1682: a read waits while a split shrinks its Region. */
 export const readAcrossSplit = scriptedStory({

@@ -1,5 +1,5 @@
-import { at, scriptedStory, healFault, stallDisk } from './drill.ts';
-import { slowOneWay } from './line-faults.ts';
+import { at, scriptedStory, healFault, stallDisk } from './scripted-story.ts';
+import { slowOneWay } from './link-faults.ts';
 
 /** The story of tikv#6340 and etcd#7332: a new leader does not yet know the latest commit index. */
 export const readBeforeOwnTerm = scriptedStory({

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './captured.ts';
+import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
 import { story } from './story.ts';
 
 const STALLED_US = 2 * US_PER_S;

@@ -9,8 +9,8 @@ import { designOfStory, DESIGNS } from './designs.ts';
 import { libraryDoc } from './index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
 import { bugsOf } from './known-bugs.ts';
-import { hasWordPrefix, hasSimilarWord, hasWholeWord, searchable, wordsOf } from './words.ts';
-import type { Searchable } from './words.ts';
+import { hasWordPrefix, hasSimilarWord, hasWholeWord, searchable, wordsOf } from './text-match.ts';
+import type { Searchable } from './text-match.ts';
 
 /** The search for stories that the gallery, the palette and `raftide list WORDS` share. */
 

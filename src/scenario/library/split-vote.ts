@@ -1,5 +1,5 @@
-import { at, scriptedStory, healFault } from './drill.ts';
-import { slowOneWay } from './line-faults.ts';
+import { at, scriptedStory, healFault } from './scripted-story.ts';
+import { slowOneWay } from './link-faults.ts';
 
 const DELAY_US = 200_000;
 

@@ -1,4 +1,4 @@
-import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './drill.ts';
+import { at, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 
 /** The story of replacing a machine: the operator scales out, then in. */
 export const storeReplaced = scriptedStory({

@@ -1,4 +1,4 @@
-import { at, scriptedStory } from './drill.ts';
+import { at, scriptedStory } from './scripted-story.ts';
 
 /** The story of why term and vote are persistent state (Raft paper, figure 2). */
 export const voteBeforeDisk = scriptedStory({

@@ -18,7 +18,7 @@ import type { DecodedLink, LinkOptions } from './codec.ts';
 import { layoutsParams, readLayouts } from './layouts.ts';
 import { paramOf, queryString, releaseIn } from './route.ts';
 import type { Route } from './route.ts';
-import type { LinkFingerprint } from './run-print.ts';
+import type { LinkFingerprint } from './fingerprint.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
 

@@ -17,8 +17,8 @@ import { LIMITS } from '../document/limits.ts';
 import { withCurrentWording } from './former-words.ts';
 import { queryString, releaseIn, routeOf, splitParams } from './route.ts';
 import type { Param, Route } from './route.ts';
-import type { LinkFingerprint } from './run-print.ts';
-import { formatLinkFingerprint, parseLinkFingerprint } from './run-print.ts';
+import type { LinkFingerprint } from './fingerprint.ts';
+import { formatLinkFingerprint, parseLinkFingerprint } from './fingerprint.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
 import { isLook, isTool, NO_VIEWPOINT, SELECTION, WHY_IT_BROKE } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
@@ -36,7 +36,7 @@ import { GUARDED_RULES } from '../rules/index.ts';
  *
  * The payload is base64url(deflate-raw(json)). The JSON is the sparse document with a checksum in front of it, ASCII only. Captions of a
  * library story are not carried: `"words": "library"` says to take them from there. `fp` is the short fingerprint of the run that the
- * sender saw (`run-print.ts`). Every payload has that field, so one without it predates it.
+ * sender saw (`fingerprint.ts`). Every payload has that field, so one without it predates it.
  */
 export interface DecodedLink {
   readonly doc: ScenarioDoc;

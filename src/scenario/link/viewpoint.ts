@@ -1,7 +1,7 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { PartialChoices } from './choices.ts';
-import type { LinkFingerprint } from './run-print.ts';
+import type { LinkFingerprint } from './fingerprint.ts';
 
 /** The values of a link's `look=`: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;

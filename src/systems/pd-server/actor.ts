@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
-import { ForwardingContext } from '../../sim/passing-context.ts';
+import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
 import { must } from '../../base/assert.ts';

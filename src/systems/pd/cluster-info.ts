@@ -10,7 +10,7 @@ import type { Region } from '../../model/region.ts';
 import { peerOnStore, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Order, Step } from './msg.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
 import type { Flow } from './region-flow.ts';

@@ -1,6 +1,6 @@
 import type { StoreId } from '../../model/ids.ts';
 import { PRIORITY } from '../../model/operator-priority.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { canLead } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';

@@ -1,6 +1,6 @@
 import type { RegionId } from '../../model/ids.ts';
 import { peerOnStore } from '../../model/region.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import { balancers } from './balance.ts';
 import type { Advice } from './cluster-info.ts';
 import { isProposal, touchesLeaving } from './cluster-info.ts';

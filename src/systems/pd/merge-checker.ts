@@ -4,7 +4,7 @@ import { replicaCountOf, rulesFor } from '../../model/placement/rules.ts';
 import { tableOfBoundary } from '../../model/record-key.ts';
 import { isJoint, peerOnStore, rangesTouch, staysVoter } from '../../model/region.ts';
 import { MIB } from '../../model/settings/setting.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { sizeOf, stateOf } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';

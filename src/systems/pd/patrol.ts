@@ -1,7 +1,7 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
 import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
 import type { StoreId } from '../../model/ids.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Context } from '../../sim/actor.ts';
 import { balancers } from './balance.ts';
 import type { Advice, ClusterInfo, Proposal } from './cluster-info.ts';

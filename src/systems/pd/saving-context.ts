@@ -1,5 +1,5 @@
 import type { Context, Work } from '../../sim/actor.ts';
-import { ForwardingContext } from '../../sim/passing-context.ts';
+import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { PdWork } from './disk.ts';
 import type { Election } from './election.ts';
 

@@ -5,7 +5,7 @@ import type { Region } from '../../model/region.ts';
 import { staysVoter } from '../../model/region.ts';
 import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { PdIdleReason } from '../../model/words/rests.ts';
+import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import { stateOf, touchesLeaving } from './cluster-info.ts';
 import type { Known, PdDisk } from './disk.ts';
 import { slowStoreAfter } from './evict-leaders.ts';

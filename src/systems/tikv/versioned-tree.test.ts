@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { StringPool } from '../../base/string-pool.ts';
 import { VersionedTree } from './versioned-tree.ts';
-import { NORMALISE } from '../../base/settle.ts';
+import { NORMALISE } from '../../base/normalise.ts';
 
 type Model = Map<string, string>;
 

@@ -1,5 +1,5 @@
 import SortedBTree from 'sorted-btree';
-import { NORMALISE } from '../../base/settle.ts';
+import { NORMALISE } from '../../base/normalise.ts';
 import { SharedAcrossCopies } from '../../base/shared.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';

@@ -4,7 +4,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
 
 const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);

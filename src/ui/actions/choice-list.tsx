@@ -4,7 +4,7 @@ import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
 import { type Choice, searchTextOf } from './choices.ts';
 import { parseTypedAction } from './form/entries.ts';
-import { useCheckedOffers } from './judge.ts';
+import { useCheckedOffers } from './check-offers.ts';
 import { rank } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */

@@ -1,6 +1,6 @@
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { formerLabel } from '../offers/former-words.ts';
+import { formerLabel } from '../offers/former-label.ts';
 import { isReady, type Offer, offer as readyOffer } from '../offers/offer.ts';
 import { formEn } from '../strings/en/form.ts';
 import type { Strings } from '../strings/index.ts';

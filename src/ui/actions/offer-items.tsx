@@ -1,11 +1,11 @@
 import { Fragment, useState } from 'react';
-import { formerLabel } from '../offers/former-words.ts';
+import { formerLabel } from '../offers/former-label.ts';
 import { isReady, type Offer } from '../offers/offer.ts';
 import { isRedundant } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { useCheckedOffers } from './judge.ts';
+import { useCheckedOffers } from './check-offers.ts';
 import { takeOffer } from './take-offer.ts';
 
 export interface OfferRow {

@@ -1,6 +1,6 @@
 import type { Offer } from '../offers/offer.ts';
 import { isReady } from '../offers/offer.ts';
-import { applyClickActions } from '../state/act-alone.ts';
+import { applyClickActions } from '../state/apply-click.ts';
 import type { Page } from '../state/page.ts';
 
 /** Runs an offered action, or opens the form if the action still needs input. */

@@ -9,7 +9,7 @@ import { narrate } from '../narration/narrate.ts';
 import { chosenRegion, nameOfVerb, defaultVerbs } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { applyClickActions } from '../state/act-alone.ts';
+import { applyClickActions } from '../state/apply-click.ts';
 import { shownDesign } from '../state/composition.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';

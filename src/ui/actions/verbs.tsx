@@ -10,7 +10,7 @@ import { ICONS } from './verb-icons.tsx';
 import { isDisabled, nameOfVerb, VERBS } from '../narration/verbs.ts';
 import type { Verb, VerbId } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);
 

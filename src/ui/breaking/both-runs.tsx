@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
-import { WaitChainPicture } from './line-picture.tsx';
+import { WaitChainPicture } from './wait-chain-picture.tsx';
 import './breaking.css';
 
 /** Shows the run with the rule beside the run without it. `share` is how much has been played, from 0 to 1; the verdicts appear at 1. */

@@ -4,7 +4,7 @@ import type { EventCard, Fork } from '../../model/fork.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { GUARDED_RULES } from '../../scenario/rules/index.ts';
-import type { LabelledBar, LabelledHistory, LabelledMark } from './fork/history/tell-history.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './fork/history/labels.ts';
 import type { BreakResult } from './run-both.ts';
 
 /** Hand-made explanations. All times are given in ms. Tests only. */

@@ -7,7 +7,7 @@ import type { Edit } from '../../scenario/builder/edits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isReady, type ReadyOffer } from '../offers/offer.ts';
 import { allOffers } from '../offers/offers.ts';
-import { commandLabel } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-labels.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 

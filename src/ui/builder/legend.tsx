@@ -1,5 +1,5 @@
-import { endsTooSoon } from '../../scenario/document/parting.ts';
-import { describeDifference } from '../narration/tell-difference.ts';
+import { endsTooSoon } from '../../scenario/document/divergence.ts';
+import { describeDifference } from '../narration/describe-difference.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { METRIC_FORMATTERS, hasCommandsOrOutages } from './figures.ts';

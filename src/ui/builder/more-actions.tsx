@@ -6,7 +6,7 @@ import { choiceOf, declaredChoices } from '../actions/choices.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
 import { parseTypedAction } from '../actions/form/entries.ts';
 import { formStrings } from '../actions/form/fields.ts';
-import { refusalsOf } from '../actions/judge.ts';
+import { refusalsOf } from '../actions/check-offers.ts';
 import { isReady, type Offer, type FormRequest } from '../offers/offer.ts';
 import { balanceOffers } from '../offers/store-offers.ts';
 import { tableOffers } from '../offers/table-offers.ts';

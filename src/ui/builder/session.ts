@@ -15,9 +15,9 @@ import { momentWithTimers, withTimers } from '../../scenario/document/with-timer
 import { effectsBetween } from '../state/effects.ts';
 import type { ComparedRun } from '../state/effects.ts';
 import type { Page } from '../state/page.ts';
-import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/versions.ts';
+import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/edit-history.ts';
 import { choicesKeptFor } from '../state/viewpoint.ts';
-import type { Commands } from '../state/versions.ts';
+import type { Commands } from '../state/edit-history.ts';
 import { say } from '../strings/index.ts';
 import { withSubjectKept } from '../../scenario/library/subject-of.ts';
 

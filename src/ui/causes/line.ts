@@ -2,7 +2,7 @@ import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
-import { describeCause, withNodeNames } from '../base/cause-words.ts';
+import { describeCause, withNodeNames } from '../base/cause-text.ts';
 import { regionsById } from '../base/lookup.ts';
 import { shortKey } from '../base/short.ts';
 import { briefDuration } from '../strings/format.ts';

@@ -9,8 +9,8 @@ import { nodeNumberOf } from '../narration/design-verbs/views.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
-import { storeStatesOf, timersOfProcesses } from './standing.ts';
-import type { StoreState } from './standing.ts';
+import { storeStatesOf, timersOfProcesses } from './process-states.ts';
+import type { StoreState } from './process-states.ts';
 import { fractionLeft, formatTimeLeft } from './timer.ts';
 
 /** A short label on the stage, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */

@@ -4,7 +4,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { accountsAt, sumReadOf } from '../subjects/accounts.ts';
-import { CLIENT_TRACE_KINDS, traceKindsFor } from '../subjects/kinds.ts';
+import { CLIENT_TRACE_KINDS, traceKindsFor } from '../subjects/trace-kinds.ts';
 import { downstreamSumReceipt, compareKeysAt, rowsReceipt } from './receipt-copies.ts';
 import type { ReplicationClaim } from './receipt-copies.ts';
 import { equalityReceipt, undecidedReceipt } from './receipt-data.ts';

@@ -8,7 +8,7 @@ import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
 import { tooltipFormatter } from './readout.ts';
 import { samplesOf } from './samples.ts';
-import { gapLayers, waitingSince } from './silence.ts';
+import { gapLayers, waitingSince } from './service-gaps.ts';
 
 /** When the line of the slowest writes jumps by more than this factor, the rise is drawn from the time at which the slow write began. */
 const LEAP = 5;

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { describeOutcome } from '../../model/tell-outcome.ts';
+import { describeOutcome } from '../../model/describe-outcome.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
-import { endsTooSoon } from '../../scenario/document/parting.ts';
-import { describeDifference } from '../narration/tell-difference.ts';
+import { endsTooSoon } from '../../scenario/document/divergence.ts';
+import { describeDifference } from '../narration/describe-difference.ts';
 import { SIDES } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';

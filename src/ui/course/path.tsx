@@ -10,7 +10,7 @@ import type { Screen } from '../state/screen.ts';
 import { pathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
-import { useWindowSize } from '../widgets/use-venue.ts';
+import { useWindowSize } from '../widgets/use-display-mode.ts';
 import { WriteScene } from './scene/write-scene.tsx';
 import './course.css';
 

@@ -1,7 +1,7 @@
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
-import { unitStyle, useDockPx, useDisplayMode } from '../widgets/use-venue.ts';
+import { unitStyle, useDockPx, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './dock.css';
 import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';

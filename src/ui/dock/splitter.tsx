@@ -4,7 +4,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { dockHeights, resizeDock } from '../state/dock-height.ts';
 import { say } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
-import { useWindowSize } from '../widgets/use-venue.ts';
+import { useWindowSize } from '../widgets/use-display-mode.ts';
 
 const STEP_PX = 20;
 const LARGE_STEP_PX = 100;

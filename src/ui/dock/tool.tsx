@@ -3,7 +3,7 @@ import { memo, Suspense } from 'react';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { hasWaterfall } from '../base/refs.ts';
 
 const InspectorPanel = lazyWithPrefetch(

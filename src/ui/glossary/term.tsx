@@ -1,10 +1,10 @@
 import { memo, useState } from 'react';
 import type { ReactNode } from 'react';
-import { NoBreakText } from '../widgets/unbroken.tsx';
+import { NoBreakText } from '../widgets/no-break-text.tsx';
 import type { TermPiece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).TermCard);
 

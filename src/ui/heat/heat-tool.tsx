@@ -11,8 +11,8 @@ import { rangeName } from '../narration/range-table.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import type { Paint } from '../widgets/layer.tsx';
-import { coloursFor, CanvasLayer, useSize } from '../widgets/layer.tsx';
+import type { Paint } from '../widgets/canvas-layer.tsx';
+import { coloursFor, CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
 
 const MODES: readonly HeatBy[] = ['writes', 'lag', 'leader'];

@@ -6,7 +6,7 @@ import { formatMoment } from '../../model/time.ts';
 import { usesRandomScenarios } from './session.ts';
 import type { HuntSessionState } from './session.ts';
 import { shrinkRows } from './steps.ts';
-import { commandLabel } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';

@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { fractionByColumns } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
 import { commandLanesOf } from './steps.ts';
-import { commandLabel } from '../state/command-words.ts';
+import { commandLabel } from '../state/command-labels.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 

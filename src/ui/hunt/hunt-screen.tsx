@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { storyLeftOut } from '../../hunt/bases.ts';
+import { storyLeftOut } from '../../hunt/sources.ts';
 import { FUTURES_PER_MOMENT, isUnchangedTrial } from '../../hunt/index.ts';
 import type { FailingRun, HuntPlan } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
@@ -19,11 +19,11 @@ import type { HuntRequest } from '../state/screen.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
-import { unitStyle, useDisplayMode } from '../widgets/use-venue.ts';
+import { unitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import { FailureCard, TrialsCard, ShrinkCard } from './cards.tsx';
 import { FuturesChart } from './futures-chart.tsx';
-import { HarmSearchStatus } from './harm-strip.tsx';
-import { CoverageChart } from './marks-chart.tsx';
+import { HarmSearchStatus } from './harm-search-status.tsx';
+import { CoverageChart } from './coverage-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import './hunt.css';
 

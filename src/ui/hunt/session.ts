@@ -11,8 +11,8 @@ import type { HuntPlan, HuntState, ShrunkRun, HuntAnswer, HuntJob } from '../../
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tell } from '../strings/index.ts';
-import { drawFailure } from './damage.ts';
-import type { FailurePicture } from './damage.ts';
+import { drawFailure } from './failure-picture.ts';
+import type { FailurePicture } from './failure-picture.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 
 /**

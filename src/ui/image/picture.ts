@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { ATTRIBUTION_HEIGHT, type Attribution } from './source.ts';
+import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 import { svgOf } from './svg.ts';
 
 /** The file format in which a pane is exported as an image. */

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { printable } from '../../base/text.ts';
-import { ATTRIBUTION_HEIGHT, type Attribution } from './source.ts';
+import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing', 'word-spacing'];

@@ -3,7 +3,7 @@ import type { FailureRun } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { FailureCell } from '../../scenario/layouts/cells.ts';
 import { logScale } from '../chart/scales.ts';
-import { cellText, stoppedRegionsText } from './words.ts';
+import { cellText, stoppedRegionsText } from './text.ts';
 
 const END_MS = WATCHED_UNTIL / US_PER_MS;
 /** The latency scale in ms that all sparklines share, so that they can be compared. */

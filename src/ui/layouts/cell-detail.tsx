@@ -14,7 +14,7 @@ import { useColours } from '../chart/use-colours.ts';
 import { usePage } from '../state/context.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { useSize } from '../widgets/layer.tsx';
+import { useSize } from '../widgets/canvas-layer.tsx';
 import { runToShow, outageIntervalsOf } from './cell-button.tsx';
 import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
@@ -25,7 +25,7 @@ import {
   explainCell,
   formatMinMax,
   layoutTitle,
-} from './words.ts';
+} from './text.ts';
 
 /** The details of an expanded cell: what failed, an explanation of the result, a chart of write latency, and a button to watch each seed. */
 export function CellDetail({ column, cell }: { column: LayoutColumn; cell: FailureCell }) {

@@ -10,9 +10,9 @@ import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { progressOf } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
-import { layoutTitle } from './words.ts';
+import { layoutTitle } from './text.ts';
 import { customTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
-import { ZoneCitiesDialog } from './places-dialog.tsx';
+import { ZoneCitiesDialog } from './zone-cities-dialog.tsx';
 
 /** The length of the run that opens in the builder when the user edits a layout. */
 const BUILDER_US = 20_000_000;

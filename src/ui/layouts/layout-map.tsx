@@ -7,7 +7,7 @@ import { initialPlacementRules, withZoneLabel } from '../../scenario/document/pl
 import { zoneNameIn } from '../base/zone-name.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { cityName } from './words.ts';
+import { cityName } from './text.ts';
 
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
 const MARKS_MAX = 4;

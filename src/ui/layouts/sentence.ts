@@ -7,7 +7,7 @@ import { layoutRunIds } from '../../scenario/layouts/runs.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
 import type { LayoutColumn } from './columns.ts';
-import { formatLatencyMs, layoutTitle } from './words.ts';
+import { formatLatencyMs, layoutTitle } from './text.ts';
 
 /** The kinds of failure, from the largest to the smallest. */
 const BY_SIZE: readonly FailureKind[] = [

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { asDisplayLine } from '../base/server-name.ts';
-import { playButtonLabel } from '../state/command-words.ts';
+import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
 import { questionStopIndex, changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';

@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { CardAnchorProps } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
-import { coloursFor } from '../widgets/layer.tsx';
+import { coloursFor } from '../widgets/canvas-layer.tsx';
 
 /** The families of messages, in the order in which the page always lists them. */
 const FAMILIES: readonly FlightFamily[] = [

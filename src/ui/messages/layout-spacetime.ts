@@ -6,8 +6,8 @@ import type { SpaceTime, SpaceTimeMessage, SpaceTimeNote } from '../../model/spa
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
-import type { MessageFilter } from './shown.ts';
-import { isPdOrEtcd, messagesIn } from './shown.ts';
+import type { MessageFilter } from './message-filter.ts';
+import { isPdOrEtcd, messagesIn } from './message-filter.ts';
 
 export interface ProcessLane {
   readonly row: ProcessRow;

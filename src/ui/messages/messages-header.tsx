@@ -7,10 +7,10 @@ import { SPANS_US } from '../state/diagram.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { SelectionFilterChips } from '../widgets/narrowing.tsx';
+import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { RangeChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';
-import { stepMessage } from './shown.ts';
+import { stepMessage } from './message-filter.ts';
 
 /** The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint. */
 export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {

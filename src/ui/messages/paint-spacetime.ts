@@ -17,7 +17,7 @@ import { familyColour } from './families.tsx';
 import type { Arrow, LaneBar, EventMark, SpaceTimeLayout } from './layout-spacetime.ts';
 import { say, eventLogText } from '../strings/index.ts';
 import { BAR_H } from './layout-spacetime.ts';
-import { messageName } from './shown.ts';
+import { messageName } from './message-filter.ts';
 
 const FONTS = {
   message: { px: 11.5, weight: 600 },

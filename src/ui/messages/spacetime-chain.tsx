@@ -2,7 +2,7 @@ import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
 import { say } from '../strings/index.ts';
 import type { Causality } from './causality.ts';
-import { messageName } from './shown.ts';
+import { messageName } from './message-filter.ts';
 
 /** The chain of causes from the root to the selected message. Each message in the chain is a button that goes to that message. */
 export function CausalChainRow({

@@ -15,7 +15,7 @@ import { eventLogText } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { cardLines } from './labels.ts';
-import { messageName } from './shown.ts';
+import { messageName } from './message-filter.ts';
 import type { Hover } from './spacetime-labels.tsx';
 
 interface Shown {

@@ -3,7 +3,7 @@ import type { FigureId } from '../../model/figure-table.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { effectOn } from './effect.ts';
-import { formatFigure } from './figure-words.ts';
+import { formatFigure } from './format-figure.ts';
 
 /**
  * A write that takes more than this many times the other run's slowest write counts as a real stall, even before further pairs of runs

@@ -5,7 +5,7 @@ import { storyRowOf } from '../../scenario/library/catalogue.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { lastReadKeyOf } from '../subjects/for-story.ts';
-import { CLIENT_TRACE_KINDS, MERGE_TRACE_KINDS } from '../subjects/kinds.ts';
+import { CLIENT_TRACE_KINDS, MERGE_TRACE_KINDS } from '../subjects/trace-kinds.ts';
 import { fetchRecords } from '../subjects/subject.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 

@@ -1,10 +1,10 @@
 import { rootsOf } from '../../model/cause.ts';
-import { greatestFirst } from '../../model/cost.ts';
-import type { Disruption } from '../../model/cost.ts';
+import { greatestFirst } from '../../model/disruption.ts';
+import type { Disruption } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { isReaderEffect } from '../../model/outcome.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { isWorse } from './effect.ts';
 import type { DecidedExperiment } from './effect.ts';
 

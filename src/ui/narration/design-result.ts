@@ -2,7 +2,7 @@ import { say } from '../strings/index.ts';
 import { hasTroubledView, sidesOf } from '../subjects/sides.ts';
 import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
 import { nameOfSide } from './design-table.ts';
-import { msToUs } from './figure-words.ts';
+import { msToUs } from './format-figure.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */

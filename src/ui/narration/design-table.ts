@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import { sidesOf } from '../subjects/sides.ts';
 import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
 import type { FigureId } from '../../model/figure-table.ts';
-import { formatFigure } from './figure-words.ts';
+import { formatFigure } from './format-figure.ts';
 
 /** A row of a design's table: one metric, with a cell for each compared side. */
 export interface DesignRow {

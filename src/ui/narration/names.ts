@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { withNodeNames } from '../base/cause-words.ts';
+import { withNodeNames } from '../base/cause-text.ts';
 import { storeIdOf } from '../base/server-name.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';

@@ -6,10 +6,10 @@ import {
   describeDelivery,
   describeReads,
   describeService,
-} from '../../model/tell-outcome.ts';
+} from '../../model/describe-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { isLockWait } from '../../model/outcome.ts';

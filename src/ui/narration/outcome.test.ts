@@ -5,7 +5,7 @@ import { outcomeWith } from '../../model/testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { loadLanguage } from '../strings/index.ts';
 import { outcomePartsOf } from './outcome-parts.ts';
-import { describeDifference } from './tell-difference.ts';
+import { describeDifference } from './describe-difference.ts';
 
 afterEach(() => loadLanguage('en'));
 

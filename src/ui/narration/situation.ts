@@ -4,7 +4,7 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { heldBackViewsText } from './design-effects.ts';

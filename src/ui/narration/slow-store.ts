@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import type { RepairButton } from './ways-out.ts';
+import type { RepairButton } from './repairs.ts';
 
 interface SlowStoreNote {
   readonly words: string;

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say } from '../strings/index.ts';
-import { ENDING_TRACE_KINDS } from '../subjects/kinds.ts';
+import { ENDING_TRACE_KINDS } from '../subjects/trace-kinds.ts';
 import type { MeasuredRun } from '../subjects/sides.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 

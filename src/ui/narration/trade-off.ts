@@ -20,7 +20,7 @@ import { resultOfPoint, type PlanResults } from '../../scenario/trade-off/report
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
 import { sideIdOf } from '../subjects/sides.ts';
-import { formatFigure } from './figure-words.ts';
+import { formatFigure } from './format-figure.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 

@@ -1,6 +1,6 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnTimeline } from '../../model/txn-life.ts';
-import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../../model/txn-lives.ts';
+import type { TxnTimeline } from '../../model/txn-timeline.ts';
+import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../../model/txn-timeline-reader.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say, tell } from '../strings/index.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';

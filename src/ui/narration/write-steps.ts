@@ -12,7 +12,7 @@ import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { Episode } from './episode.ts';

@@ -1,7 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { acceptsActions } from '../base/playable.ts';
 import { isReady, type Offer } from './offer.ts';
 

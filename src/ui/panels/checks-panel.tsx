@@ -1,10 +1,10 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { CheckRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
-import { actInScript } from '../state/act-alone.ts';
+import { actInScript } from '../state/apply-click.ts';
 import { count } from '../strings/format.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { caveatTitle } from '../state/outcome-words.ts';
+import { caveatTitle } from '../state/outcome-labels.ts';
 import { firstViolations } from '../base/violations.ts';
 import { splitTerms } from '../glossary/split.ts';
 import type { TermId } from '../strings/terms.ts';

@@ -3,7 +3,7 @@ import { typedActionText } from '../../model/actions/raw.ts';
 import { rewindTargetOf } from '../base/playable.ts';
 import { clientVerb } from '../narration/client-verb.ts';
 import { chosenRegion, nameOfVerb } from '../narration/verbs.ts';
-import { actInScript } from '../state/act-alone.ts';
+import { actInScript } from '../state/apply-click.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';

@@ -12,7 +12,7 @@ import { count } from '../strings/format.ts';
 import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
-import { SelectionFilterChips } from '../widgets/narrowing.tsx';
+import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { RangeChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';

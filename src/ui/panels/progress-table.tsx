@@ -1,7 +1,7 @@
 import type { FollowerProgress, LogMatrix } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
-import { HorizontalScroll } from '../widgets/sideways.tsx';
+import { HorizontalScroll } from '../widgets/horizontal-scroll.tsx';
 
 /** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader. */
 export function FollowerProgressTable({ log }: { log: LogMatrix }) {

@@ -4,7 +4,7 @@ import { decimal } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { Box, Drawing, Text } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 
 /**
  * Shows each alert rule with its metric, its threshold, and how much of its pending time has passed. When space is short, the rules nearest

@@ -3,7 +3,7 @@ import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { StageButton } from '../stage/spot.tsx';
+import { StageButton } from '../stage/stage-button.tsx';
 import { InlineRepairButton } from '../stage/zone-rows.tsx';
 import { processTitle } from './drawing.tsx';
 import { statusOf } from './status.ts';

@@ -7,12 +7,12 @@ import { age, shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Clock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortValue } from '../base/short.ts';
 import { isTagVisible, layoutTag, MaxTsTag } from './max-ts-tag.tsx';
 import { timestampScaleOf, spacedOut } from './clocks-scale.ts';
 import { statusOf } from './status.ts';
-import { useIsSpoilerHidden } from './use-concealed.ts';
+import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
 /** A dial's hand goes round once in this time. */
 const TURN_MS = 4_000;

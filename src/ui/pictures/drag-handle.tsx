@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { PointerEvent } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
-import { rectStyle } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/stage-button.tsx';
 
 export interface Destination {
   readonly box: Rect;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { fit, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';

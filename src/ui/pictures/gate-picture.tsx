@@ -5,7 +5,7 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { DdlGate, TableLane, DdlGateData as Picture } from '../subjects/gate.ts';
 import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { PartitionMessages, TableCard } from './gate-target.tsx';
 
 /** The age that is drawn halfway down a lane. The scale is fixed, and compresses older ages. */

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { isWrongMessage } from '../subjects/gate-partitions.ts';
 import type { MessageColumnState, Partitions } from '../subjects/gate-partitions.ts';
 import { Box, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import type { Tone } from './drawing.tsx';
 
 /** The parts drawn above and below the lanes of `gate-picture.tsx`: a table's card, and the partitions of a topic. */

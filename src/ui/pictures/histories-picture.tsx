@@ -1,15 +1,15 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { crossesSyncpoint, type Histories } from '../subjects/histories.ts';
 import { Box, Drawing, firstFitting, Text, boldTextWidth } from './drawing.tsx';
 import { layoutHistories, type HistoriesLayout } from './layout-histories.ts';
 import { RecoveryCards } from './recovery-cards.tsx';
-import { useIsSpoilerHidden } from './use-concealed.ts';
-import { useAnimatedLayout } from './use-glide.ts';
+import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
+import { useAnimatedLayout } from './use-animated-layout.ts';
 
 interface Props {
   readonly picture: Histories;

@@ -1,5 +1,5 @@
 import { clamp, rect } from '../base/geometry.ts';
-import { EM_MAX, type DrawingArea } from '../base/sheet.ts';
+import { EM_MAX, type DrawingArea } from '../base/drawing-area.ts';
 import type { Histories } from '../subjects/histories.ts';
 import { boldTextWidth } from './drawing.tsx';
 

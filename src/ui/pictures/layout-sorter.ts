@@ -8,7 +8,7 @@ import type { KeyAxis } from '../stage/key-axis.ts';
 import { gutterOf } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import { firstFitting, boldTextWidth } from './drawing.tsx';
-import { EM_MAX } from '../base/sheet.ts';
+import { EM_MAX } from '../base/drawing-area.ts';
 import { ACCOUNTS } from '../../model/table-row.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { accountNumber } from '../subjects/accounts.ts';

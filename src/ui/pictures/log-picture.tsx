@@ -3,8 +3,8 @@ import { indexesThatFit, LogEntries, LogLegend, formatWrite } from '../causes/lo
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { ackedWithoutMajority, type LogPicture as Picture } from '../subjects/log.ts';
-import type { DrawingArea } from '../base/sheet.ts';
-import { useIsSpoilerHidden } from './use-concealed.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
+import { useIsSpoilerHidden } from './use-is-spoiler-hidden.ts';
 
 const KEY_PX = 20;
 const ROW_MAX_PX = 92;

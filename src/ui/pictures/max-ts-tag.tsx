@@ -1,7 +1,7 @@
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { rect } from '../base/geometry.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { Text, boldTextWidth } from './drawing.tsx';

@@ -5,7 +5,7 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { ReplicaCellState, ClusterPicture, TidePicture, ViewsPicture } from '../subjects/outlines.ts';
 import { Box, Drawing, processTitle, Text } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import type { Tone } from './drawing.tsx';
 
 const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, Tone>> = {

@@ -1,6 +1,6 @@
 import type { Frame, RelayingRow } from '../../model/frame.ts';
 import { clamp, rect, type Point, type Rect } from '../base/geometry.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';

@@ -7,7 +7,7 @@ import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { RelayPicture as Picture, RelayStore } from '../subjects/relay.ts';
 import { Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { statusOf } from './status.ts';
 
 /**

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { usd } from '../strings/format.ts';
-import { applyClick } from '../state/act-alone.ts';
+import { applyClick } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { relayAt } from '../subjects/relay.ts';
 import type { RelayPicture as Picture } from '../subjects/relay.ts';
-import { useDisplayMode } from '../widgets/use-venue.ts';
+import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { DragHandle } from './drag-handle.tsx';
 import { layoutRelay, RelayPicture } from './relay-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';

@@ -5,7 +5,7 @@ import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import type { SinkPicture as Picture, SinkTarget, ArrivalSequence, ArrivedItem } from '../subjects/sink.ts';
 import { Arrow, Box, Drawing, firstFitting, processTitle, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
 

@@ -4,7 +4,7 @@ import type { Ts } from '../../model/ts.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { fit } from '../base/text-width.ts';
-import type { RowProps } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { count, shortTs, withoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureHandles } from './capture-handles.tsx';

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { canWrite } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Arrow, Box, Drawing, processTitle, Text, boldTextWidth } from './drawing.tsx';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { tableName } from './gate-target.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { statusOf } from './status.ts';

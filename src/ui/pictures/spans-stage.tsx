@@ -1,5 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
-import { applyClick } from '../state/act-alone.ts';
+import { applyClick } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';

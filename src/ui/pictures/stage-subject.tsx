@@ -13,7 +13,7 @@ import { SpansStage } from './spans-stage.tsx';
 import { SizedContainer, SubjectPicture } from './subject-picture.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { bankReceiptAt } from '../causes/receipt.ts';
-import type { RowProps } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { currentComparison } from '../state/baseline.ts';
 
 /** The picture of a story's subject on the stage, with whatever can be dragged in it. */

@@ -1,13 +1,13 @@
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { Picture } from '../subjects/picture.ts';
-import { useSize } from '../widgets/layer.tsx';
+import { useSize } from '../widgets/canvas-layer.tsx';
 import { AccountsPicture } from './accounts-picture.tsx';
 import { AlertsPicture } from './alerts-picture.tsx';
 import { ClocksPicture } from './clocks-picture.tsx';
 import { CopiesPicture } from './copies-picture.tsx';
-import { drawingAreaOf } from '../base/sheet.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import { drawingAreaOf } from '../base/drawing-area.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 import { DdlGatePicture } from './gate-picture.tsx';
 import { HistoriesPicture } from './histories-picture.tsx';
 import { LogPicture } from './log-picture.tsx';

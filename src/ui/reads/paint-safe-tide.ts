@@ -19,12 +19,12 @@ import { xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { paintCauseLine } from '../tide/paint-line.ts';
+import { paintCauseLine } from '../tide/paint-cause-line.ts';
 import { ageOf, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-tide.ts';
 import { requestedStalenessUs, hasJustEnded, readersAt, shownReader } from './readers.ts';
 import type { Reader } from './readers.ts';
-import { causeLineOfSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-water.ts';
-import type { SafeTsColumn } from './safe-water.ts';
+import { causeLineOfSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
+import type { SafeTsColumn } from './safe-ts-columns.ts';
 import type { Ts } from '../../model/ts.ts';
 import { hatch } from '../base/canvas.ts';
 

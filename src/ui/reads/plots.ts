@@ -30,7 +30,7 @@ import {
   readLatencyUs,
 } from './readers.ts';
 import type { Reader } from './readers.ts';
-import { oldestSafeTsInZone } from './safe-water.ts';
+import { oldestSafeTsInZone } from './safe-ts-columns.ts';
 import { lineSegmentsOf } from '../chart/samples.ts';
 import { quantile } from 'd3-array';
 

@@ -9,7 +9,7 @@ import { keyAxisOf } from '../stage/key-axis.ts';
 import { layoutStage } from '../stage/layout.ts';
 import { layoutReaders } from './layout-readers.ts';
 import { readersAt } from './readers.ts';
-import { readToDraw } from './way.ts';
+import { readToDraw } from './read-path.ts';
 
 const NOW = 30_000_000;
 

@@ -14,8 +14,8 @@ import { xOf } from '../chart/time-scale.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import { useSize } from '../widgets/layer.tsx';
-import { recoveryMethodStroke } from './way-line.ts';
+import { useSize } from '../widgets/canvas-layer.tsx';
+import { recoveryMethodStroke } from './method-stroke.ts';
 
 const PLOT_H = 120;
 const AXIS_H = 20;

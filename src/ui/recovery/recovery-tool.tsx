@@ -7,8 +7,8 @@ import { say } from '../strings/index.ts';
 import { LossChart } from './loss-chart.tsx';
 import { useDisasterForecasts, useSimulatedRecoveries } from './use-drill.ts';
 import { Watermarks } from './watermarks.tsx';
-import { RecoveryMethodDetails } from './way-details.tsx';
-import { RecoveryMethodsTable } from './ways-table.tsx';
+import { RecoveryMethodDetails } from './method-details.tsx';
+import { RecoveryMethodsTable } from './methods-table.tsx';
 
 /** The dock's tool that simulates a disaster at any moment of the run, and compares the results of the recovery methods. */
 export function RecoveryTool() {

@@ -4,7 +4,7 @@ import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
-import { recoveryMethodStroke } from './way-line.ts';
+import { recoveryMethodStroke } from './method-stroke.ts';
 
 /** The recovery method that can restore data up to each watermark. The watermark's bar gets that method's colour. */
 const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillMethod>> = {

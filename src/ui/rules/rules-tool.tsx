@@ -17,7 +17,7 @@ import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { areaOf, AREAS } from './areas.ts';
 import type { Area } from './areas.ts';
-import { ReplicationModeSelect } from './replication-dial.tsx';
+import { ReplicationModeSelect } from './replication-mode-select.tsx';
 import { searchRules } from './search.ts';
 
 /**

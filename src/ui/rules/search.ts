@@ -1,4 +1,4 @@
-import { hasSimilarWord, searchable, wordsOf } from '../../scenario/library/words.ts';
+import { hasSimilarWord, searchable, wordsOf } from '../../scenario/library/text-match.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { translateRule } from '../strings/index.ts';

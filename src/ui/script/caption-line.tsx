@@ -7,13 +7,13 @@ import type { Beat } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { asDisplayLine } from '../base/server-name.ts';
 import { withEditedCaption, withReboundCaption, type ScenarioTexts } from '../state/authoring.ts';
-import { playButtonLabel } from '../state/command-words.ts';
+import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { isRunUnchanged, missedStops } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
-import { CaptionTargetField } from './points-field.tsx';
-import { editStoryText } from './retell.ts';
+import { CaptionTargetField } from './caption-target-field.tsx';
+import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
 import type { CaptionBindings, BindingOption } from './use-bindings.ts';
 

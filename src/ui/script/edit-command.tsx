@@ -5,7 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { formatAction } from '../../scenario/actions/index.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
 import { formStrings } from '../actions/form/fields.ts';
-import { applyClick } from '../state/act-alone.ts';
+import { applyClick } from '../state/apply-click.ts';
 import { editCommand, removeCommand } from '../state/command-edits.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';

@@ -5,8 +5,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { captionTargetOf, withCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { CaptionTargetField } from './points-field.tsx';
-import { editStoryText } from './retell.ts';
+import { CaptionTargetField } from './caption-target-field.tsx';
+import { editStoryText } from './edit-story-text.ts';
 import type { CaptionBindings, BindingOption } from './use-bindings.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 

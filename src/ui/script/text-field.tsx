@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState, type ChangeEvent, type KeyboardEve
 import { fail, type Result } from '../../base/result.ts';
 import type { ScenarioTexts } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { editStoryText } from './retell.ts';
+import { editStoryText } from './edit-story-text.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 interface Props {

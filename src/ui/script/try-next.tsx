@@ -3,9 +3,9 @@ import { useMemo } from 'react';
 import { withDisplayNames } from '../../model/log.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import { useCheckedOffers } from '../actions/judge.ts';
+import { useCheckedOffers } from '../actions/check-offers.ts';
 import { offer } from '../offers/offer.ts';
-import { actInScript } from '../state/act-alone.ts';
+import { actInScript } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 

@@ -8,7 +8,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { needsTestWrite } from '../actions/take-verb.ts';
 import { expectedAnswerAt } from '../narration/episode.ts';
-import { BASE_TRACE_FILTER } from '../state/questions.ts';
+import { BASE_TRACE_FILTER } from '../state/pane-queries.ts';
 import type { UiState } from '../state/store.ts';
 import { splitCommands } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';

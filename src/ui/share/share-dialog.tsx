@@ -4,11 +4,11 @@ import { usePage, useUi } from '../state/context.ts';
 import { hidesRun } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
-import { DocumentSection, TraceExportSection } from './data-parts.tsx';
-import { DemoScriptSection } from './demo-part.tsx';
-import { canRecordVideo, VideoSection } from './film-part.tsx';
-import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-parts.tsx';
-import { ImageSection } from './picture-part.tsx';
+import { DocumentSection, TraceExportSection } from './data-sections.tsx';
+import { DemoScriptSection } from './demo-script-section.tsx';
+import { canRecordVideo, VideoSection } from './video-section.tsx';
+import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
+import { ImageSection } from './image-section.tsx';
 import { useLink } from './use-link.ts';
 
 /** The dialog for sharing and exporting a run: as a link, an embed, a document, a trace, a Playwright script, an image or a video. */

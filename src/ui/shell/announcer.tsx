@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { usePage } from '../state/context.ts';
-import { joinAnnouncements, announcementsBetween } from '../state/news.ts';
-import type { AnnouncerInput, Announcement } from '../state/news.ts';
+import { joinAnnouncements, announcementsBetween } from '../state/announcements.ts';
+import type { AnnouncerInput, Announcement } from '../state/announcements.ts';
 
 /** The least time between two `aria-live="polite"` announcements, so that a screen reader can finish each. */
 const BREATH_MS = 2_000;

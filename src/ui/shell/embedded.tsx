@@ -7,7 +7,7 @@ import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { RunStrip } from '../transport/run-strip.tsx';
 import { ClockSwitch } from '../widgets/clock-switch.tsx';
-import { ErrorBoundary } from '../widgets/guard.tsx';
+import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { HeaderNotes } from '../widgets/notes.tsx';
 import { CrashAlert, Toasts } from './notices.tsx';

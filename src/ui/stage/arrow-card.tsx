@@ -6,7 +6,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { takeOffer } from '../actions/take-offer.ts';
 import { refTo } from '../base/refs.ts';
 import { offersFor, readyOffersOfKind } from '../offers/offers.ts';
-import { applyClick } from '../state/act-alone.ts';
+import { applyClick } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import {
   frameWithMessage,
@@ -17,7 +17,7 @@ import {
 import { showTool } from '../state/tools.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { rectStyle } from './spot.tsx';
+import { rectStyle } from './stage-button.tsx';
 
 /** A popover with the content of a Raft message, and buttons to drop, delay or inspect the message. */
 export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHitArea; name: string }) {

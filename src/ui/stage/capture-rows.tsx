@@ -4,7 +4,7 @@ import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { isCheckpointRefuted } from '../../model/refuted.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { deliveryOf, isStarting, lagUsOf, lossWord } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
@@ -17,8 +17,8 @@ import { gapLabels, LaneGaps } from './lane-gaps.tsx';
 import { spanExtentOf } from './scene.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { rectStyle, StageButton } from './spot.tsx';
-import type { RowProps } from './spot.tsx';
+import { rectStyle, StageButton } from './stage-button.tsx';
+import type { RowProps } from './stage-button.tsx';
 import { InlineRepairButton } from './zone-rows.tsx';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */

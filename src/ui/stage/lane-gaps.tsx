@@ -3,7 +3,7 @@ import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import type { Scene } from './scene.ts';
-import { rectStyle } from './spot.tsx';
+import { rectStyle } from './stage-button.tsx';
 
 /**
  * The narrowest visible piece of a span, in pixels. So when Regions are binned, one subscription gap also covers its neighbours, as one

@@ -4,7 +4,7 @@ import { storeIdOf } from '../base/server-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
-import { rectStyle, StageButton, type RowProps } from './spot.tsx';
+import { rectStyle, StageButton, type RowProps } from './stage-button.tsx';
 
 /** The width kept free for the view switch at the end of the row. */
 const SWITCH_PX = 190;

@@ -1,11 +1,11 @@
 import { rect } from '../base/geometry.ts';
-import { drawingAreaOf } from '../base/sheet.ts';
+import { drawingAreaOf } from '../base/drawing-area.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { spansOf } from './capture-rows.tsx';
 import { spanSegmentsOf } from './lane-gaps.tsx';
 import type { NoteLane } from './layout-notes.ts';
 import { spanExtentOf } from './scene.ts';
-import type { RowProps } from './spot.tsx';
+import type { RowProps } from './stage-button.tsx';
 import { spansAt } from '../subjects/spans.ts';
 
 /** The greatest width of a span's label, which is centred in the span. */

@@ -17,8 +17,8 @@ import type { OpenLog as Opened } from '../subjects/open-log.ts';
 import type { PeerRow } from '../../model/frame.ts';
 import { cellExtentOf } from './key-axis.ts';
 import type { Column } from './key-axis.ts';
-import { rectStyle } from './spot.tsx';
-import type { RowProps } from './spot.tsx';
+import { rectStyle } from './stage-button.tsx';
+import type { RowProps } from './stage-button.tsx';
 
 /** A Region's Raft log, to the right of its cells. Above each entry is its index, and a mark if a client was told OK. */
 export function OpenLog({

@@ -8,7 +8,7 @@ import type { RefusalReason } from '../../worker/protocol.ts';
 import type { Episode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import type { Branch, Commands } from './versions.ts';
+import type { Branch, Commands } from './edit-history.ts';
 
 /** Undoes the last change to the run's commands. Every edit in this file is one step of undo. */
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyClick } from './act-alone.ts';
+import { applyClick } from './apply-click.ts';
 import { loadedTestPage, settle, UNTIL_US } from './testing.ts';
 
 describe('Controller', () => {

@@ -7,7 +7,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
-import { TXN_TIMELINE_FILTER } from '../../model/txn-lives.ts';
+import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
 import { interactiveEndOf } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
@@ -24,16 +24,16 @@ import type { OpenRunRequest, RunViewpoint } from './opening.ts';
 import { fetchOriginal } from './original.ts';
 import { focusOf } from './frame-publisher.ts';
 import { isAtEnd, isMoving, PAUSED } from './playback.ts';
-import { BASE_TRACE_FILTER } from './questions.ts';
+import { BASE_TRACE_FILTER } from './pane-queries.ts';
 import { RATE_MAX, stepRate } from './rates.ts';
 import { BUDGET_SEEK_CHUNK_MS, Run } from './run.ts';
 import type { RunServices } from './run.ts';
 import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
 import { isComputingTradeOff } from './trade-off.ts';
-import { RequestQueue } from './turns.ts';
-import type { QueuedRequest } from './turns.ts';
-import { historyAfterEdit } from './versions.ts';
-import type { Commands, EditKind } from './versions.ts';
+import { RequestQueue } from './request-queue.ts';
+import type { QueuedRequest } from './request-queue.ts';
+import { historyAfterEdit } from './edit-history.ts';
+import type { Commands, EditKind } from './edit-history.ts';
 import { awaitsBrokenRuleRuns } from './pair.ts';
 
 /** The time budget of the first chunk when a run is opened. It is long, so that the worker is not idle while the page mounts its panes. */
@@ -45,7 +45,7 @@ const PROBLEM_MS = 15_000;
 const TOASTS_MAX = 4;
 
 /**
- * Passes the page's requests to the open run, through a queue (`turns.ts`). Play and pause are not queued: they set `playing` at once, so
+ * Passes the page's requests to the open run, through a queue (`request-queue.ts`). Play and pause are not queued: they set `playing` at once, so
  * the newest one wins across any seek or rebuild.
  */
 export class Controller {

@@ -1,13 +1,13 @@
 import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
-import { describeCause } from '../base/cause-words.ts';
+import { describeCause } from '../base/cause-text.ts';
 import { bytes, bytesPerS, count, shortTs, usd } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { viewOf } from '../base/refs.ts';
 import { zoneName, zoneNameIn } from '../base/zone-name.ts';
-import { txnHasId } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-timeline.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** The description of an entity: its accessible name, and the lines of its hover card. */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { applyClick } from './act-alone.ts';
+import { applyClick } from './apply-click.ts';
 import { redo, removeCommand, undo } from './command-edits.ts';
 import { rerun } from './rerun.ts';
 import { NO_RUN } from './run-state.ts';

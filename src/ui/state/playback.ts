@@ -4,12 +4,12 @@ import type { AdvanceReply } from '../../worker/protocol.ts';
 import { flushPaints } from '../base/paint-queue.ts';
 import { advancePlayhead } from '../narration/pace.ts';
 import type { FramePublisher } from './frame-publisher.ts';
-import type { PaneQueries } from './questions.ts';
+import type { PaneQueries } from './pane-queries.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
 import type { StoryTracker } from './story-tracker.ts';
-import type { RequestQueue } from './turns.ts';
+import type { RequestQueue } from './request-queue.ts';
 
 /** Worker time per animation frame: leaves room for painting at 60 Hz. */
 const BUDGET_MS = 10;

@@ -28,11 +28,11 @@ import type { DraggedCommand } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { Episode } from '../narration/episode.ts';
 import type { SpeedRange } from '../narration/pace.ts';
-import { EMPTY_EDIT_HISTORY } from './versions.ts';
-import type { Commands, EditHistory } from './versions.ts';
+import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
+import type { Commands, EditHistory } from './edit-history.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 import type { DesignComparison } from '../subjects/sides.ts';
-import type { TxnTimeline } from '../../model/txn-life.ts';
+import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import type { LagWaterfall, Waterfall } from '../../model/waterfall.ts';
 import type { FormRequest } from '../offers/offer.ts';
 

@@ -14,7 +14,7 @@ import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
 import type { Host } from './page-host.ts';
 import { createUiStore } from './store.ts';
-import type { Commands } from './versions.ts';
+import type { Commands } from './edit-history.ts';
 
 const EVENT_US = 1_000;
 export const UNTIL_US = 120_000_000;

@@ -16,7 +16,7 @@ import { clicksOf } from './original.ts';
 import { Pool, workersFor, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
 import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffServices } from './trade-off.ts';
-import { EMPTY_EDIT_HISTORY } from './versions.ts';
+import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /** Computes the points of a trade-off and shows the run of one on the stage. It lives from the click on Trade-off until the user leaves. */

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { RunTimers } from '../widgets/run-timers.tsx';
 import { visibleRun } from './parts.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';

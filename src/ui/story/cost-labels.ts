@@ -1,6 +1,6 @@
 import { rootsOf } from '../../model/cause.ts';
-import { greatestFirst } from '../../model/cost.ts';
-import type { Disruption, DisruptionCause } from '../../model/cost.ts';
+import { greatestFirst } from '../../model/disruption.ts';
+import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { JournalWindow } from '../../model/journal.ts';
 import type { SeriesWindow } from '../../model/series.ts';
@@ -8,8 +8,8 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TimeInterval } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { describeCause } from '../base/cause-words.ts';
-import { mergeGaps } from '../chart/silence.ts';
+import { describeCause } from '../base/cause-text.ts';
+import { mergeGaps } from '../chart/service-gaps.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { seriesSamples } from './design-curves.ts';
 

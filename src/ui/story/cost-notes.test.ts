@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Disruption } from '../../model/cost.ts';
+import type { Disruption } from '../../model/disruption.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';

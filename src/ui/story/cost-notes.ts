@@ -1,5 +1,5 @@
 import { haveSameRoot } from '../../model/cause.ts';
-import type { Disruption } from '../../model/cost.ts';
+import type { Disruption } from '../../model/disruption.ts';
 import type { LagId } from '../../model/waterfall.ts';
 import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';

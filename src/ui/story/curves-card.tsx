@@ -3,7 +3,7 @@ import { RANGE_MIN_US, type RangeFigures } from '../../model/range.ts';
 import type { LineId } from '../../model/series.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { PHONE_PX } from '../base/geometry.ts';
-import { LegendLine } from '../chart/line-key.tsx';
+import { LegendLine } from '../chart/legend-line.tsx';
 import { optionalCurves, isViewAgeSeries } from '../chart/series-style.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { rangeName } from '../narration/range-table.ts';

@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { usePage } from '../state/context.ts';
 import { canOpenWaterfall, explainWorstLag } from '../state/explain.ts';
 import { secondsWithTenths } from '../strings/format.ts';
-import { MetricRowHeader } from './figure-name.tsx';
+import { MetricRowHeader } from './metric-row-header.tsx';
 
 /**
  * A table of a design's metrics beside its baseline's: since the user's action, or else for the whole run. The baseline run lacks the

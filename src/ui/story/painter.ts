@@ -20,7 +20,7 @@ import { lagAxisDepthFor, depthScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { lagCurveOf } from '../stage/scene.ts';
 import type { PaintContext, Scene } from '../stage/scene.ts';
-import { columnResolvedTs } from '../stage/surfaces.ts';
+import { columnResolvedTs } from '../stage/column-resolved-ts.ts';
 import { addedLayers, highestValueOf } from './added-curves.ts';
 import { writeEndSample } from '../chart/latency.ts';
 import { costNotes } from './cost-notes.ts';

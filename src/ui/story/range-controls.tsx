@@ -5,7 +5,7 @@ import type { TimeRange } from '../../model/range.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rangeName } from '../narration/range-table.ts';
 import type { RangeTableOptions } from '../narration/range-table.ts';
-import { rectStyle } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/stage-button.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import { selectRange, zoomTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';

@@ -13,7 +13,7 @@ import { seconds, sentenceCase, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { seriesSamples, curveEndLabels, curveLayers, legendNote, valueAxisFor } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
-import { viewsHitByCommands } from '../../model/streaming/troubled.ts';
+import { viewsHitByCommands } from '../../model/streaming/hit-views.ts';
 
 const AGES = { least: 2.5 * US_PER_S, label: seconds };
 const GAP_PX = 4;

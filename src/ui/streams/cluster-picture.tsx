@@ -6,7 +6,7 @@ import { QueryLine } from './epoch-cells.tsx';
 import { layoutStreams } from './layout-streams.ts';
 import type { ViewGridCell } from './layout-streams.ts';
 import { say } from '../strings/index.ts';
-import { useSize } from '../widgets/layer.tsx';
+import { useSize } from '../widgets/canvas-layer.tsx';
 import { ViewCard } from './view-card.tsx';
 
 /** The horizontal gap between view cards, in pixels. The changefeed's pipe enters through an extra gap on the left. */

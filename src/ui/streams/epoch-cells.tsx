@@ -2,7 +2,7 @@ import { Fragment, useEffect, useRef, type RefObject } from 'react';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { useSize } from '../widgets/layer.tsx';
+import { useSize } from '../widgets/canvas-layer.tsx';
 import { fitEpochs } from './fit-epochs.ts';
 import './epochs.css';
 

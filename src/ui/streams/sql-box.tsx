@@ -5,7 +5,7 @@ import { formatMoment } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { say, tell } from '../strings/index.ts';
-import { usePerformAction } from './use-act.ts';
+import { usePerformAction } from './use-perform-action.ts';
 
 /** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
 export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {

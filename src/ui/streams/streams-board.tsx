@@ -3,12 +3,12 @@ import { viewOf } from '../base/refs.ts';
 import { shownDesign } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { StreamClusterHeader } from './cluster-head.tsx';
+import { StreamClusterHeader } from './cluster-header.tsx';
 import { ClusterPicture } from './cluster-picture.tsx';
 import { SqlBox } from './sql-box.tsx';
 import { ViewDetails } from './view-details.tsx';
 import './streams.css';
-import { BalanceByStageStrip } from './way-strip.tsx';
+import { BalanceByStageStrip } from './balance-by-stage-strip.tsx';
 
 /**
  * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered verb button

@@ -3,11 +3,11 @@ import type { Action } from '../../model/command.ts';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
 import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration } from '../../model/time.ts';
-import { viewDelayChain } from '../base/cause-words.ts';
+import { viewDelayChain } from '../base/cause-text.ts';
 import { isSlow, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
 import { say, tell } from '../strings/index.ts';
-import { ACTION_FOR_HEALTH } from './cluster-head.tsx';
-import { usePerformAction } from './use-act.ts';
+import { ACTION_FOR_HEALTH } from './cluster-header.tsx';
+import { usePerformAction } from './use-perform-action.ts';
 
 /** Shows a materialized view's definition, the whole chain of causes that delays the view, and buttons for its actions. */
 export function ViewDetails({

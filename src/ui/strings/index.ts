@@ -16,7 +16,7 @@ import type { ForkStrings } from './en/fork/index.ts';
 import type { MenuStrings } from './en/menu.ts';
 import type { MessageStrings } from './en/messages.ts';
 import type { WaterfallStrings } from './en/waterfall.ts';
-import type { FormStrings } from './form-words.ts';
+import type { FormStrings } from './form-strings.ts';
 
 export type { Strings } from './en/index.ts';
 

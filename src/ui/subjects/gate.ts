@@ -20,8 +20,8 @@ import type { Ts } from '../../model/ts.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 import { partitionsOf } from './gate-partitions.ts';
 import type { Partitions } from './gate-partitions.ts';
-import { hasId, isDropped, tableHistories } from './table-lines.ts';
-import type { TableHistory } from './table-lines.ts';
+import { hasId, isDropped, tableHistories } from './table-histories.ts';
+import type { TableHistory } from './table-histories.ts';
 import { chosenChangefeed } from '../base/lookup.ts';
 
 const LANES_MAX = 4;

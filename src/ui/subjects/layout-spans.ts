@@ -1,6 +1,6 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { DrawingArea } from '../base/sheet.ts';
+import type { DrawingArea } from '../base/drawing-area.ts';
 
 /** Returns the positions of the spans picture's parts, also used to place click targets and notes over it. */
 export function layoutSpans(captures: number, columns: number, { w, h, em, hasLabels }: DrawingArea) {

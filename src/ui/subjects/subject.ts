@@ -4,7 +4,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { SubjectId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import type { HistoriesSubject } from './histories.ts';
-import { traceKindsFor } from './kinds.ts';
+import { traceKindsFor } from './trace-kinds.ts';
 
 /** What a story's picture shows, with the parameters that the picture needs. */
 export type Subject =

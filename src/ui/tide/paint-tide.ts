@@ -24,7 +24,7 @@ import {
 } from '../base/pen.ts';
 import { lagCurveOf, spanExtentOf, worstLagOf, xOfWrite } from '../stage/scene.ts';
 import type { PaintContext } from '../stage/scene.ts';
-import { paintCauseLine, TIMESTAMP_STRIP_PX } from './paint-line.ts';
+import { paintCauseLine, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
 import { causeLineOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';

@@ -18,7 +18,7 @@ import {
   formatSettingValue,
   type TradeOffCurves,
 } from '../narration/trade-off.ts';
-import { rectStyle } from '../stage/spot.tsx';
+import { rectStyle } from '../stage/stage-button.tsx';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOff } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';

@@ -1,5 +1,5 @@
-import { txnHasId } from '../../model/txn-life.ts';
-import { LONG_HOLD_US } from '../../model/txn-lives.ts';
+import { txnHasId } from '../../model/txn-timeline.ts';
+import { LONG_HOLD_US } from '../../model/txn-timeline-reader.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';

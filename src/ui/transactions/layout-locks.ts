@@ -9,7 +9,7 @@ import type { Column, KeyAxis } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
-import { rowName, txnLabelWidth } from './words.ts';
+import { rowName, txnLabelWidth } from './text.ts';
 
 /** The most lost locks that are drawn for a transaction. A crash can lose thousands. */
 const LOST_MAX = 4;

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import type { LockMark } from './layout-locks.ts';
-import { txnStateText, txnLabelWidth } from './words.ts';
+import { txnStateText, txnLabelWidth } from './text.ts';
 
 const GAP_PX = 6;
 /**

@@ -1,13 +1,13 @@
 import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import type { RowProps } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import { pointOfLock } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import type { TxnPill } from './layout-pills.ts';
-import { txnLabelWidth } from './words.ts';
+import { txnLabelWidth } from './text.ts';
 
 export interface WaitArrow {
   readonly txn: DrawnTxn;

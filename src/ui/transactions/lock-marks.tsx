@@ -1,18 +1,18 @@
 import { centre, clamp, rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { TxnScene } from '../stage/scene.ts';
-import { rectStyle, StageButton } from '../stage/spot.tsx';
-import type { RowProps } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/stage-button.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
-import { LockIcon } from './glyph.tsx';
+import { LockIcon } from './lock-icon.tsx';
 import { layoutLocks } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import { layoutPills } from './layout-pills.ts';
 import type { TxnPill } from './layout-pills.ts';
 import { layoutWaits } from './layout-waits.ts';
 import type { WaitArrow } from './layout-waits.ts';
-import { countPrewritten, rowName } from './words.ts';
+import { countPrewritten, rowName } from './text.ts';
 
 /** A transaction with more locks than this gets a connecting line only to its primary lock. */
 const THREADS_MAX = 4;

@@ -1,5 +1,5 @@
 /** The entry point of the code that the stage loads lazily for a run with transactions. */
 export { withTxnLayers } from './chart-layers.ts';
-export { paintLocksOnTide } from './paint-held.ts';
+export { paintLocksOnTide } from './paint-locks-on-tide.ts';
 export { txnSceneOf } from './scene.ts';
 export { lockLegendFor, TxnRows } from './txn-rows.tsx';

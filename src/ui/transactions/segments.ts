@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnTimeline, TxnStep, TxnStepKind } from '../../model/txn-life.ts';
+import type { TxnTimeline, TxnStep, TxnStepKind } from '../../model/txn-timeline.ts';
 import type { OpenTxn, TxnPhase } from '../../model/txn.ts';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
-import type { TxnReplication, TxnTimeline } from '../../model/txn-life.ts';
+import type { TxnReplication, TxnTimeline } from '../../model/txn-timeline.ts';
 import { firstTrue } from '../base/first-true.ts';
-import type { RowProps } from '../stage/spot.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { databasesOf } from '../state/txn-strip.ts';
 import { briefDuration, shortTs } from '../strings/format.ts';

@@ -1,17 +1,17 @@
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { txnHasId } from '../../model/txn-life.ts';
-import type { TxnTimeline } from '../../model/txn-life.ts';
+import { txnHasId } from '../../model/txn-timeline.ts';
+import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { TxnScene } from '../stage/scene.ts';
-import { rectStyle, StageButton } from '../stage/spot.tsx';
-import type { RowProps } from '../stage/spot.tsx';
+import { rectStyle, StageButton } from '../stage/stage-button.tsx';
+import type { RowProps } from '../stage/stage-button.tsx';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
-import { firstFittingText, txnLabelWidth } from './words.ts';
+import { firstFittingText, txnLabelWidth } from './text.ts';
 
 const ROWS_MAX = 4;
 const HEARTBEATS_MAX = 60;

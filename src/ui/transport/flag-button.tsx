@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { formatMoment } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
-import { showClickEffect } from '../state/show-answer.ts';
+import { showClickEffect } from '../state/show-click-effect.ts';
 import type { Flag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';

@@ -3,7 +3,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).UntilCard);
 

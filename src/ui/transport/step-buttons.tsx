@@ -2,7 +2,7 @@ import { ChevronDown, ChevronLeft } from 'lucide-react';
 import { Suspense, useState } from 'react';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { RunUntil } from './run-until.tsx';
 
 const StepList = lazyWithPrefetch(async () => (await import('./step-list.tsx')).StepList);

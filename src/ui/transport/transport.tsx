@@ -12,11 +12,11 @@ import type { Narrative } from '../narration/narrate.ts';
 import { rateAt } from '../narration/pace.ts';
 import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { lazyWithPrefetch } from '../widgets/late.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { RunTimers } from '../widgets/run-timers.tsx';
 import { useHasOpened } from './use-has-opened.ts';
 
-const BreakOffer = lazyWithPrefetch(async () => (await import('./break-offer.tsx')).BreakRuleButtons);
+const BreakOffer = lazyWithPrefetch(async () => (await import('./break-rule-buttons.tsx')).BreakRuleButtons);
 
 const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 

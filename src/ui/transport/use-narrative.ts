@@ -5,7 +5,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { narrate } from '../narration/narrate.ts';
 import type { NarrationInput, Narrative } from '../narration/narrate.ts';
-import { useFontLoads } from '../widgets/layer.tsx';
+import { useFontLoads } from '../widgets/canvas-layer.tsx';
 
 /**
  * Returns the page's state for rendering text and DOM. The journal and the experiment change twenty times a second, so during playback they

@@ -9,8 +9,8 @@ import { lagOf } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import { lagRowName, lagRowReason, lagSentence } from './lag-words.ts';
-import { rowName, rowReason, latencySentence, waitTotalsOf, waterfallStrings } from './words.ts';
+import { lagRowName, lagRowReason, lagSentence } from './lag-text.ts';
+import { rowName, rowReason, latencySentence, waitTotalsOf, waterfallStrings } from './write-text.ts';
 import './waterfall.css';
 
 /** The inspector panel that breaks down the selected write's latency, or the selected lag, into a waterfall of steps and causes. */

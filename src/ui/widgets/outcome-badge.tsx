@@ -4,11 +4,11 @@ import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { badgeWait, resultLabel } from '../state/outcome-words.ts';
+import { badgeWait, resultLabel } from '../state/outcome-labels.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
 import { CardButton } from './card-button.tsx';
-import { lazyWithPrefetch } from './late.ts';
+import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 
 const OutcomeCard = lazyWithPrefetch(async () => (await import('./outcome-card.tsx')).OutcomeCard);
 

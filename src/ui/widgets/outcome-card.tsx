@@ -3,7 +3,7 @@ import type { JudgedRun } from '../narration/outcome-parts.ts';
 import { say } from '../strings/index.ts';
 import type { CardAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
-import { NoBreakText } from './unbroken.tsx';
+import { NoBreakText } from './no-break-text.tsx';
 
 /** Lists the parts of a run's outcome, each in a few sentences: safety, service, delivery, and what was not judged. */
 export function OutcomeParts({ run }: { run: JudgedRun }) {

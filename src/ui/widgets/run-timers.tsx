@@ -4,7 +4,7 @@ import { timersOf } from '../../scenario/document/timers.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from './card-button.tsx';
-import { lazyWithPrefetch } from './late.ts';
+import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 import { TimersLabel } from './timers-switch.tsx';
 
 const TimersCard = lazyWithPrefetch(async () => (await import('./timers-card.tsx')).TimersCard);

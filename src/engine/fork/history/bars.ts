@@ -3,7 +3,7 @@ import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import { ofKind } from '../lookups.ts';
 import type { LeaseChange } from '../recording.ts';
-import type { HistoryScope } from './focus.ts';
+import type { HistoryScope } from './scope.ts';
 import { isOfKind, isLeaseCheck, losesLock, releasesLock, STATE_SPECS } from './states.ts';
 import type { RecordedState, StateSpec } from './states.ts';
 

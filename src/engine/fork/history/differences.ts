@@ -4,7 +4,7 @@ import type { StateBar, RuleDifference, Overlap, StateId } from '../../../model/
 import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
 import type { StepSearchResult as Searched } from '../search.ts';
 import { barsOf } from './bars.ts';
-import type { HistoryScope } from './focus.ts';
+import type { HistoryScope } from './scope.ts';
 import { isOfKind } from './states.ts';
 
 const DIFFERENCES_MAX = 3;

@@ -5,7 +5,7 @@ import { isOfKind } from './states.ts';
 import { messagesFrom, messagesTo } from '../messages.ts';
 import type { HandledItem } from '../recording.ts';
 import type { TracedBar } from './bars.ts';
-import type { HistoryScope } from './focus.ts';
+import type { HistoryScope } from './scope.ts';
 
 /** The kinds of messages that are drawn even when they are not slow. */
 const TELLING: readonly string[] = [

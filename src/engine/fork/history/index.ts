@@ -8,7 +8,7 @@ import { barsOf } from './bars.ts';
 import type { TracedBar } from './bars.ts';
 import { differencesOf } from './differences.ts';
 import { historyMessagesOf } from './flights.ts';
-import { HistoryScope } from './focus.ts';
+import { HistoryScope } from './scope.ts';
 import { isOfKind, STATE_SPECS } from './states.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model
 import { rangeContains } from '../../../model/region.ts';
 import { TARGET_WRITE_KINDS, WRITE_KINDS } from '../lookups.ts';
 import { processesOf } from '../relevance.ts';
-import type { HistoryScope } from './focus.ts';
+import type { HistoryScope } from './scope.ts';
 
 /** A bar of a history that has begun and not yet ended. */
 export interface OpenBar<State extends StateId = StateId> {

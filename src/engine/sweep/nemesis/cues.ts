@@ -5,7 +5,7 @@ import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
-import type { NemesisTarget } from './aim.ts';
+import type { NemesisTarget } from './target.ts';
 
 /** A kind of trace event that shows an operation in progress, such as a split, at which the nemesis can strike. */
 export interface Cue {

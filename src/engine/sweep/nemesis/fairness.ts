@@ -2,7 +2,7 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { upstreamStores } from './aim.ts';
+import { upstreamStores } from './target.ts';
 
 /** The most upstream stores that the nemesis creates, counting those that have left, since it can always add another. */
 const STORES_MAX = 9;

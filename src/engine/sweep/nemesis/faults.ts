@@ -1,6 +1,6 @@
 import type { FaultKind, FaultParam } from '../../../faults/index.ts';
 import type { ActionOf } from '../../../model/command.ts';
-import type { NemesisContext } from './aim.ts';
+import type { NemesisContext } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 
 /** A delay or a clock error is between a few milliseconds and this many election timeouts. */

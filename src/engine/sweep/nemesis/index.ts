@@ -8,13 +8,13 @@ import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Engine } from '../../api.ts';
 import { actionOnAgent } from '../agents.ts';
-import type { NemesisTarget } from './aim.ts';
-import { completeTarget, isIdle } from './aim.ts';
+import type { NemesisTarget } from './target.ts';
+import { completeTarget, isIdle } from './target.ts';
 import { byWeight, drawDuration, electionUsOf, oneOf, severalOf } from './chance.ts';
-import { RecoverySteps } from './ending.ts';
+import { RecoverySteps } from './recovery-steps.ts';
 import { isFair } from './fairness.ts';
 import { crossesFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
-import { inverseAction } from '../../../scenario/actions/undoing.ts';
+import { inverseAction } from '../../../scenario/actions/inverse.ts';
 import { healAll, repairsOf } from './healing.ts';
 import { drawNamedTxn } from './named-txns.ts';
 import { drawReadPolicy } from './reads.ts';
@@ -24,8 +24,8 @@ import type { Swarm } from './swarm.ts';
 import { drawSwarm } from './swarm.ts';
 import { CRASH, ISOLATE, type Move, type Trouble } from './troubles.ts';
 import { drawVariedScenario } from './varied.ts';
-import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../model/sometimes.ts';
-import { migrationCommandsOf } from '../../../scenario/document/ending.ts';
+import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../model/coverage-points.ts';
+import { migrationCommandsOf } from '../../../scenario/document/migration-commands.ts';
 import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
 
 /** The most draws made in search of a move that is possible. */

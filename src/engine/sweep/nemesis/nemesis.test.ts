@@ -7,7 +7,7 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { parseScenario } from '../../../scenario/document/parse.ts';
 import { engineOf, storyOf } from '../../testing.ts';
 import { runTrial } from '../trial.ts';
-import { completeTarget } from './aim.ts';
+import { completeTarget } from './target.ts';
 import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
 import { troublesOf } from './troubles.ts';

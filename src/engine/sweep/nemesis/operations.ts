@@ -1,8 +1,8 @@
 import type { Action } from '../../../model/command.ts';
 import { PD_SCHEDULERS } from '../../../model/settings/pd.ts';
 import { US_PER_MS } from '../../../model/time.ts';
-import type { NemesisContext } from './aim.ts';
-import { targetedRegion, targetedStore, upstreamRegions, upstreamStores } from './aim.ts';
+import type { NemesisContext } from './target.ts';
+import { targetedRegion, targetedStore, upstreamRegions, upstreamStores } from './target.ts';
 import { oneOf } from './chance.ts';
 
 /* The actions of an operator. Each function lists what could be done in a scene, and the nemesis picks one that is possible. */

@@ -1,6 +1,6 @@
 import type { Action, ActionOf } from '../../../model/command.ts';
 import type { ProcessRow } from '../../../model/frame.ts';
-import type { NemesisContext } from './aim.ts';
+import type { NemesisContext } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 
 /*

@@ -8,7 +8,11 @@ import type { Cue } from './cues.ts';
 import { cuesOf } from './cues.ts';
 import type { Trouble } from './troubles.ts';
 import { hasTargetServer, troublesOf } from './troubles.ts';
-import { type TrialBranchPoint, COVERAGE_POINT_IDS, type CoveragePointId } from '../../../model/sometimes.ts';
+import {
+  type TrialBranchPoint,
+  COVERAGE_POINT_IDS,
+  type CoveragePointId,
+} from '../../../model/coverage-points.ts';
 
 /** Faults begin at this time, when the cluster has elected its leaders. */
 const FROM_US = 600 * US_PER_MS;

@@ -5,8 +5,8 @@ import { parseSinkUri, serverOf } from '../../../model/sink-uri.ts';
 import { errorsOf } from '../../../model/target-errors.ts';
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import type { NemesisContext } from './aim.ts';
-import { targetedRegion, targetedStore } from './aim.ts';
+import type { NemesisContext } from './target.ts';
+import { targetedRegion, targetedStore } from './target.ts';
 import { drawDuration, oneOf } from './chance.ts';
 import { drawFault } from './faults.ts';
 import {

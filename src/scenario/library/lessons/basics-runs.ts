@@ -1,5 +1,5 @@
 import { FAST_TIMERS_CONFIG } from '../../document/defaults.ts';
-import { at, SCRIPTED_STORY_LOAD } from '../drill.ts';
+import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
 import { scenarioOf } from '../story.ts';
 import { IDLE_READER } from './basics-turns.ts';
 

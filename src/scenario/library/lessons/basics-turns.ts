@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
-import { at, SCRIPTED_STORY_LOAD } from '../drill.ts';
+import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
 import { defineAnswers } from './answer.ts';
 import type { LessonStop } from './step.ts';
 import { killSwitch, type Switch } from './switches.ts';

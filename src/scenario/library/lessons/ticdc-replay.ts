@@ -1,4 +1,4 @@
-import { at as us } from '../drill.ts';
+import { at as us } from '../scripted-story.ts';
 import { MOVE_SPAN_TO_A } from '../queue-parts.ts';
 import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 

@@ -3,7 +3,7 @@ import { nodeOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause, ViewName } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import type { CoveragePointId } from '../../../model/sometimes.ts';
+import type { CoveragePointId } from '../../../model/coverage-points.ts';
 import type { Context } from '../../../sim/actor.ts';
 import { channelUpstreams, groupsOf, whoRestarts } from '../scope.ts';
 import {

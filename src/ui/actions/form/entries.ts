@@ -7,7 +7,7 @@ import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
 import { isMalformed } from '../../../scenario/actions/shapes.ts';
 import type { RefusalReason } from '../../../worker/protocol.ts';
-import { describeCause } from '../../base/cause-words.ts';
+import { describeCause } from '../../base/cause-text.ts';
 import { tell } from '../../strings/index.ts';
 import { faultOf, type Field, fieldsOf, kindOf, type Value, formStrings } from './fields.ts';
 import { optionsOf } from './options.ts';

@@ -4,7 +4,7 @@ import { ACTION_KINDS, ACTION_DECLARATIONS } from '../../../model/actions/index.
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { formEn } from '../../strings/en/form.ts';
-import type { FormStrings, ActionFormStrings } from '../../strings/form-words.ts';
+import type { FormStrings, ActionFormStrings } from '../../strings/form-strings.ts';
 import { lazyStrings } from '../../strings/index.ts';
 
 /** A parameter of an action or of a fault, as the form shows it. */

@@ -1,8 +1,8 @@
 import type { Action } from '../../../model/command.ts';
 import type { FormRequest } from '../../offers/offer.ts';
-import { applyClick } from '../../state/act-alone.ts';
+import { applyClick } from '../../state/apply-click.ts';
 import { usePage } from '../../state/context.ts';
-import { refusalsOf } from '../judge.ts';
+import { refusalsOf } from '../check-offers.ts';
 import { needsTestWrite } from '../take-verb.ts';
 import { ActionForm } from './action-form.tsx';
 

@@ -1,6 +1,6 @@
 import type { Frame, ProcessRow } from '../../../model/frame.ts';
 import { errorsOf } from '../../../model/target-errors.ts';
-import { describeCause } from '../../base/cause-words.ts';
+import { describeCause } from '../../base/cause-text.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
 import { processDisplayName } from '../../offers/process-offers.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { CardArrow } from '../../../model/fork.ts';
-import { arrowLabel } from './tell-fork.ts';
+import { arrowLabel } from './describe-fork.ts';
 
 interface Line {
   readonly role: 'message' | 'saved' | 'harm';

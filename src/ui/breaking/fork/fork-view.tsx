@@ -4,15 +4,15 @@ import type { CSSProperties } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { translateRule } from '../../strings/index.ts';
-import { useDisplayMode, useWindowSize } from '../../widgets/use-venue.ts';
+import { useDisplayMode, useWindowSize } from '../../widgets/use-display-mode.ts';
 import type { BreakResult } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
 import { LEAD_IN_PX } from './history/extents.ts';
 import { LANE_NAMES_PX } from '../../lanes/drawing.ts';
 import { HistoryPicture } from './history/history-picture.tsx';
 import { misorderedValuesIn } from './misordered.ts';
-import { formatSeconds, describeFork, forkStrings, type DescribedCard } from './tell-fork.ts';
-import { labelHistory } from './history/tell-history.ts';
+import { formatSeconds, describeFork, forkStrings, type DescribedCard } from './describe-fork.ts';
+import { labelHistory } from './history/labels.ts';
 import { useSteps } from './use-steps.ts';
 import './fork.css';
 

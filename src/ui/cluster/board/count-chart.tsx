@@ -13,7 +13,7 @@ import { usePage } from '../../state/context.ts';
 import { count } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Palette } from '../../theme/palette.ts';
-import { useSize } from '../../widgets/layer.tsx';
+import { useSize } from '../../widgets/canvas-layer.tsx';
 import type { Curve } from './imported-curves.ts';
 
 /** The height of the time axis in pixels. `imported.css` repeats this value. */

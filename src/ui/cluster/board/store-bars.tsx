@@ -11,8 +11,8 @@ import { say } from '../../strings/index.ts';
 import { storeBarsAt } from './imported-stores.ts';
 import type { StoreBar } from './imported-stores.ts';
 import { realStoreName } from '../../subjects/imported.ts';
-import { moveFocus } from '../../stage/spot.tsx';
-import { useSize } from '../../widgets/layer.tsx';
+import { moveFocus } from '../../stage/stage-button.tsx';
+import { useSize } from '../../widgets/canvas-layer.tsx';
 import { useImportedCluster } from './use-imported.ts';
 
 /**

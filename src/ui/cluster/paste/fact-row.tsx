@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import type { Fact, Outage } from '../../../dump/questions/fact.ts';
 import type { Region } from '../../../dump/read/reading.ts';
-import { num } from '../../../dump/words/figures.ts';
+import { num } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 import { Sentences } from './sentences.tsx';
 import { RegionTable, ExpandableTable, StoreTable } from './tables.tsx';

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../dump/lists.ts';
-import type { PlanReport } from '../../../dump/plan/published.ts';
-import { num, formatMib } from '../../../dump/words/figures.ts';
+import type { PlanReport } from '../../../dump/plan/report.ts';
+import { num, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 
 /** A bar for each store, grouped by zone, with the data that a plan keeps, adds and removes there. All bars share one scale. */

@@ -5,7 +5,7 @@ import { simulationOf } from '../../../dump/document/index.ts';
 import { type ImportedCluster, zoneOf } from '../../../dump/cluster.ts';
 import { planFacts } from '../../../dump/plan/facts.ts';
 import { type Plan, planOf } from '../../../dump/plan/index.ts';
-import { planReportOf } from '../../../dump/plan/published.ts';
+import { planReportOf } from '../../../dump/plan/report.ts';
 import type { Findings } from '../../../dump/questions/index.ts';
 import { LABEL_TEXT } from '../../../model/placement/labels.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';

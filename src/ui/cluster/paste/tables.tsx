@@ -4,10 +4,10 @@ import { zoneOf } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { describeKey } from '../../../dump/keys.ts';
 import type { Region, Store } from '../../../dump/read/reading.ts';
-import { formatBytes, num, formatMib } from '../../../dump/words/figures.ts';
+import { formatBytes, num, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
-import { HorizontalScroll } from '../../widgets/sideways.tsx';
+import { HorizontalScroll } from '../../widgets/horizontal-scroll.tsx';
 
 const ROWS_STEP = 50;
 

@@ -10,7 +10,7 @@ import { DesignSource } from '../../widgets/design-source.tsx';
 import { PathLink } from '../../widgets/path-link.tsx';
 
 import { Thumbnail } from './thumbnail.tsx';
-import { formatFigure } from '../../narration/figure-words.ts';
+import { formatFigure } from '../../narration/format-figure.ts';
 import { HEADLINE_FIGURES } from '../../../scenario/library/design-of.ts';
 
 const SIDES = ['own', 'baseline'] as const;

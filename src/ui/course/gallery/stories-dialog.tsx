@@ -10,7 +10,7 @@ import { openBuilder, openLayouts } from '../../state/navigate.ts';
 import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 import { ModalDialog } from '../../widgets/dialog.tsx';
-import { useSize } from '../../widgets/layer.tsx';
+import { useSize } from '../../widgets/canvas-layer.tsx';
 import { Overview } from './overview.tsx';
 import { StoryList } from './story-list.tsx';
 import './gallery.css';

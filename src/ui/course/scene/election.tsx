@@ -4,9 +4,9 @@ import type { VoterRefusalReason } from '../../../model/waits.ts';
 import { formatWrite } from '../../causes/log-entries.tsx';
 import { formatTimeLeft } from '../../causes/timer.ts';
 import { say } from '../../strings/index.ts';
-import { positionStyle } from './placed.ts';
+import { positionStyle } from './position-style.ts';
 import type { ElectionTimer } from './scene.ts';
-import type { MessageExchange } from './talk.ts';
+import type { MessageExchange } from './message-exchange.ts';
 import './election.css';
 
 /** A store's election timer, drawn as a dial that empties. */

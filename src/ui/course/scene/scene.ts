@@ -6,7 +6,7 @@ import type { TimerRow } from '../../../model/waits.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import type { VoteDot } from '../../causes/dots.tsx';
 import type { Write } from '../../subjects/replicas.ts';
-import { exchangeAt, type MessageExchange } from './talk.ts';
+import { exchangeAt, type MessageExchange } from './message-exchange.ts';
 import { writesAt, type WriteProgress } from './writes.ts';
 
 export interface ElectionTimer {

@@ -3,7 +3,7 @@ import type { SimTime } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withRule } from '../../../scenario/rules/index.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
-import { traceKindsFor } from '../../subjects/kinds.ts';
+import { traceKindsFor } from '../../subjects/trace-kinds.ts';
 import { fetchSubjectRecords, type Subject } from '../../subjects/subject.ts';
 import type { SceneInput } from './scene.ts';
 

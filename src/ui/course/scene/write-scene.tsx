@@ -2,15 +2,15 @@ import { CircleCheck, Hourglass } from 'lucide-react';
 import type { PaneOptions } from '../../../scenario/library/staging.ts';
 import { VoteDots } from '../../causes/dots.tsx';
 import { formatWrite } from '../../causes/log-entries.tsx';
-import { useIsSpoilerHidden } from '../../pictures/use-concealed.ts';
+import { useIsSpoilerHidden } from '../../pictures/use-is-spoiler-hidden.ts';
 import type { Lesson } from '../../state/lesson.ts';
 import { briefDuration } from '../../strings/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Write } from '../../subjects/replicas.ts';
 import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
-import { positionStyle } from './placed.ts';
+import { positionStyle } from './position-style.ts';
 import { sceneOf, type Scene, type SceneStore } from './scene.ts';
-import { useSceneInput } from './use-moment.ts';
+import { useSceneInput } from './use-scene-input.ts';
 import type { WriteProgress } from './writes.ts';
 import './write-scene.css';
 

@@ -5,8 +5,8 @@ import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
 import type { Episode } from '../../narration/episode.ts';
 import type { Step } from '../../narration/evidence.ts';
 import { stripMarkup } from '../../narration/markup.ts';
-import { describeEpisode } from '../../narration/tell-episode.ts';
-import type { EpisodeContext } from '../../narration/tell-episode.ts';
+import { describeEpisode } from '../../narration/describe-episode.ts';
+import type { EpisodeContext } from '../../narration/describe-episode.ts';
 import { followOwnWrite } from '../../narration/write-steps.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
-import { useCheckedOffers } from '../../actions/judge.ts';
+import { useCheckedOffers } from '../../actions/check-offers.ts';
 import { dropTargetsFor } from '../../offers/drops.ts';
 import type { DropTarget } from '../../offers/drops.ts';
 import type { ReadyOffer } from '../../offers/offer.ts';
@@ -10,8 +10,8 @@ import { refTo, regionOf } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
 import { zoneInSentence } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
-import type { DragState } from './grab.ts';
-import { strokeEndZones, linkBetweenZones, zoneDragAction, storeRowRect } from './grab.ts';
+import type { DragState } from './drag-state.ts';
+import { strokeEndZones, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
 import { say } from '../../strings/index.ts';
 
 /** The overlay during a drag on the stage: what is dragged, where it can be dropped, and what a drop there would do. */

@@ -5,7 +5,7 @@ import { centre } from '../../base/geometry.ts';
 import { say } from '../../strings/index.ts';
 import { Menu } from '../../widgets/menu.tsx';
 import type { StageLayout } from '../layout.ts';
-import { storeRowRect } from './grab.ts';
+import { storeRowRect } from './drag-state.ts';
 
 /** The menu that asks which action is meant, when a drop on a store could mean several. */
 export function DropChoice({

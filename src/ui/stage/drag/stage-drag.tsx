@@ -8,8 +8,8 @@ import { entityRefOfEvent, useListeners } from '../../widgets/listeners.ts';
 import type { StageLayout } from '../layout.ts';
 import { DragOverlay } from './drag-overlay.tsx';
 import { DropChoice } from './drop-choice.tsx';
-import type { DragState } from './grab.ts';
-import { dragHandlers } from './grabs.ts';
+import type { DragState } from './drag-state.ts';
+import { dragHandlers } from './drag-handlers.ts';
 
 /** The pointer must move this many pixels before a press counts as a drag. */
 const DRAG_MIN_PX = 5;

@@ -1,4 +1,4 @@
-import type { FormStrings } from '../form-words.ts';
+import type { FormStrings } from '../form-strings.ts';
 
 const region = 'Region';
 const store = 'Store';

@@ -1,4 +1,4 @@
-import { formatMib } from '../../../dump/words/figures.ts';
+import { formatMib } from '../../../dump/words/format.ts';
 import { count, formatLongDuration, sentenceCase, secondsWithTenths } from '../format.ts';
 import { marked } from '../marked.ts';
 

@@ -1,4 +1,4 @@
-import type { TranslationOf } from '../said.ts';
+import type { TranslationOf } from '../translation-of.ts';
 import { acting } from './acting.ts';
 import { board } from './board.ts';
 import { breaking } from './breaking.ts';
@@ -8,7 +8,7 @@ import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
-import { violationClause } from './damage.ts';
+import { violationClause } from './violation-clause.ts';
 import { designs } from './designs.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
@@ -37,7 +37,7 @@ import { stories } from './stories.ts';
 import { story } from './story.ts';
 import { streams } from './streams.ts';
 import { time } from './time.ts';
-import { interactions } from './touch.ts';
+import { interactions } from './interactions.ts';
 import { transactions } from './transactions.ts';
 
 /** All English strings of the page, merged from one file for each area. The text of the engine's statements is separate. */

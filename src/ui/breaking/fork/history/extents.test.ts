@@ -4,7 +4,7 @@ import { ms } from '../../../../model/fork-testing.ts';
 import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import { barOf, historyWith, markOf } from '../../testing.ts';
 import { extentsOf, LEAD_IN_PX, packRows, labelWidth, type Extent } from './extents.ts';
-import type { LabelledBar, LabelledHistory, LabelledMark } from './tell-history.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './labels.ts';
 
 /** Three columns of 200 px. Each step is 20 px into its column. */
 const WIDTH = LANE_NAMES_PX + LEAD_IN_PX + 600;

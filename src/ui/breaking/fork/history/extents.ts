@@ -1,6 +1,6 @@
 import { textWidth } from '../../../base/text-width.ts';
 import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
-import type { LabelledHistory, LabelledMark } from './tell-history.ts';
+import type { LabelledHistory, LabelledMark } from './labels.ts';
 import { timeColumns } from './time-columns.ts';
 
 /** The width reserved for bars that began before the first step. */

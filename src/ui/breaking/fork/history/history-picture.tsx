@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'react';
 import type { Drawing } from '../../../lanes/drawing.ts';
 import { rectAttributes, Lanes } from '../../../lanes/lanes.tsx';
-import { useSize } from '../../../widgets/layer.tsx';
+import { useSize } from '../../../widgets/canvas-layer.tsx';
 import { DOT_PX, FONT } from './extents.ts';
 import { layoutHistory } from './layout.ts';
 import type { HistoryLayout } from './layout.ts';
-import { forkStrings } from '../tell-fork.ts';
-import type { LabelledHistory } from './tell-history.ts';
+import { forkStrings } from '../describe-fork.ts';
+import type { LabelledHistory } from './labels.ts';
 
 /** The minimum height of a lane, which lets the picture be measured before it is laid out. */
 const LANE_PX = 32;

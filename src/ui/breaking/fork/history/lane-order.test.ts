@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { messageOf } from '../../../../model/fork-testing.ts';
 import { barOf, historyWith } from '../../testing.ts';
 import { orderedLanes } from './lane-order.ts';
-import type { LabelledHistory } from './tell-history.ts';
+import type { LabelledHistory } from './labels.ts';
 
 const ordered = (ids: string, more: Partial<LabelledHistory> = {}) =>
   orderedLanes(historyWith({ lanes: ids.split(' ').map((id) => ({ id, name: id })), ...more }))

@@ -1,4 +1,4 @@
-import type { LabelledHistory } from './tell-history.ts';
+import type { LabelledHistory } from './labels.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 

@@ -6,7 +6,7 @@ import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import { barOf, historyWith, markOf } from '../../testing.ts';
 import { labelWidth } from './extents.ts';
 import { layoutHistory } from './layout.ts';
-import type { LabelledHistory } from './tell-history.ts';
+import type { LabelledHistory } from './labels.ts';
 
 const WIDTH = 768;
 const LONG = 'a label that is wider than one column';

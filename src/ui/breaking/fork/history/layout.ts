@@ -1,8 +1,8 @@
 import { rowsOf } from './rows.ts';
 import type { Rows } from './rows.ts';
-import type { LabelledHistory } from './tell-history.ts';
-import { connectorsOf } from './ties.ts';
-import type { Connectors } from './ties.ts';
+import type { LabelledHistory } from './labels.ts';
+import { connectorsOf } from './connectors.ts';
+import type { Connectors } from './connectors.ts';
 
 export type HistoryLayout = Rows & Connectors;
 

@@ -5,7 +5,7 @@ import type { Label } from '../../../lanes/drawing.ts';
 import { DOT_PX, extentsOf, packRows } from './extents.ts';
 import type { Extent } from './extents.ts';
 import { orderedLanes } from './lane-order.ts';
-import type { LabelledBar, LabelledHistory, LabelledMark } from './tell-history.ts';
+import type { LabelledBar, LabelledHistory, LabelledMark } from './labels.ts';
 import type { TimeToX } from './time-columns.ts';
 
 const ROW_PX = { least: 21, most: 36 };

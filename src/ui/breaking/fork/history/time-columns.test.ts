@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { messageOf, ms } from '../../../../model/fork-testing.ts';
 import { barOf, historyWith } from '../../testing.ts';
-import type { LabelledHistory } from './tell-history.ts';
+import type { LabelledHistory } from './labels.ts';
 import { timeColumns } from './time-columns.ts';
 
 /** The three steps are at 100, 200 and 300 px, as they are at 100, 200 and 300 ms. */

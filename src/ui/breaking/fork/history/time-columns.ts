@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
-import type { LabelledHistory } from './tell-history.ts';
+import type { LabelledHistory } from './labels.ts';
 
 /** The scale of the logarithmic time axis. Gaps much shorter than this get about the same width. */
 const SHORT_US = 2_000;

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../model/time.ts';
 import type { FaultStatement } from '../../../../model/words/faults.ts';
-import type { TargetWriteEvent, EventCardStrings, ForkFormatters } from '../../fork-words.ts';
+import type { TargetWriteEvent, EventCardStrings, ForkFormatters } from '../../fork-strings.ts';
 
 const ROLES = {
   leader: 'becomes leader of',

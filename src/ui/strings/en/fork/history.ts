@@ -1,4 +1,4 @@
-import type { HistoryStrings } from '../../fork-words.ts';
+import type { HistoryStrings } from '../../fork-strings.ts';
 
 /** The short English labels on the bars, marks and arrows of a history diagram. Each step's full sentence is shown above the diagram. */
 export const history: HistoryStrings = {

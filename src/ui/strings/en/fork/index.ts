@@ -1,5 +1,5 @@
 import { events } from './events.ts';
-import { violationTexts } from './harms.ts';
+import { violationTexts } from './violations.ts';
 import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 

@@ -1,5 +1,5 @@
 import { formatUtc } from '../../../../dump/time.ts';
-import { num, formatMib, formatSpan } from '../../../../dump/words/figures.ts';
+import { num, formatMib, formatSpan } from '../../../../dump/words/format.ts';
 import type { captureSentences } from '../../../../dump/words/capture.ts';
 import { regions } from './grammar.ts';
 

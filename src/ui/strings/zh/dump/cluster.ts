@@ -6,7 +6,7 @@ import {
   formatMib,
   formatIds,
   formatSpan,
-} from '../../../../dump/words/figures.ts';
+} from '../../../../dump/words/format.ts';
 import type { clusterSentences } from '../../../../dump/words/cluster.ts';
 import { regions } from './grammar.ts';
 

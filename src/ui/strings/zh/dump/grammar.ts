@@ -1,5 +1,5 @@
-import { num, formatIds } from '../../../../dump/words/figures.ts';
-import type { Ids } from '../../../../dump/words/figures.ts';
+import { num, formatIds } from '../../../../dump/words/format.ts';
+import type { Ids } from '../../../../dump/words/format.ts';
 
 export const regions = (ids: Ids): string =>
   ids.length === 1 ? `Region ${formatIds(ids)}` : `${num(ids.length)} 个 Region（${formatIds(ids)}）`;

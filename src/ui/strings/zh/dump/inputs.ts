@@ -1,5 +1,5 @@
 import type { CellFormat, CellLocationKind } from '../../../../dump/read/reading.ts';
-import { formatNames, num, formatMib, formatIds } from '../../../../dump/words/figures.ts';
+import { formatNames, num, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { inputSentences } from '../../../../dump/words/inputs.ts';
 
 const unread = (what: string, instead: string) => (name: string, line: number) =>

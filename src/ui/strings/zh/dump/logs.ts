@@ -1,5 +1,5 @@
 import { formatUtc } from '../../../../dump/time.ts';
-import { formatNames, num, formatIds, formatSpan } from '../../../../dump/words/figures.ts';
+import { formatNames, num, formatIds, formatSpan } from '../../../../dump/words/format.ts';
 import type { logSentences } from '../../../../dump/words/logs.ts';
 import { regions } from './grammar.ts';
 

@@ -1,4 +1,4 @@
-import { num, formatMib, formatIds } from '../../../../dump/words/figures.ts';
+import { num, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { lossSentences } from '../../../../dump/words/losses.ts';
 
 function outcome(least: number, most: number): string {

@@ -1,4 +1,4 @@
-import { num, formatIds, formatSpan, tenths } from '../../../../dump/words/figures.ts';
+import { num, formatIds, formatSpan, tenths } from '../../../../dump/words/format.ts';
 import type { placementSentences } from '../../../../dump/words/placement.ts';
 import { regions } from './grammar.ts';
 

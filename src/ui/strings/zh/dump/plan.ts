@@ -1,4 +1,4 @@
-import { dollars, num, percent, formatMib, formatIds, formatSpan } from '../../../../dump/words/figures.ts';
+import { dollars, num, percent, formatMib, formatIds, formatSpan } from '../../../../dump/words/format.ts';
 import type { planSentences } from '../../../../dump/words/plan.ts';
 import { regions } from './grammar.ts';
 

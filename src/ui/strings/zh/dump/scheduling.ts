@@ -5,7 +5,7 @@ import {
   formatMib,
   formatIds,
   formatSpan,
-} from '../../../../dump/words/figures.ts';
+} from '../../../../dump/words/format.ts';
 import type { schedulingSentences } from '../../../../dump/words/scheduling.ts';
 import { trafficKindZh, regions } from './grammar.ts';
 

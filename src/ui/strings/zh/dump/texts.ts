@@ -1,5 +1,5 @@
 import { formatUtc } from '../../../../dump/time.ts';
-import { num, formatMib, formatIds } from '../../../../dump/words/figures.ts';
+import { num, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { importSentences } from '../../../../dump/words/texts.ts';
 import { regions } from './grammar.ts';
 

@@ -1,4 +1,4 @@
-import type { HistoryStrings } from '../../fork-words.ts';
+import type { HistoryStrings } from '../../fork-strings.ts';
 
 const OPS = { get: '读取', put: '写入', delete: '删除', cas: 'CAS' };
 const ROLES = { leader: 'leader', follower: 'follower', candidate: '候选人', 'pre-candidate': '预候选人' };

@@ -1,6 +1,6 @@
 import type { ForkStrings } from '../../en/fork/index.ts';
 import { events } from './events.ts';
-import { violationTexts } from './harms.ts';
+import { violationTexts } from './violations.ts';
 import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 

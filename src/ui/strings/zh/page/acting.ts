@@ -1,5 +1,5 @@
 import type { acting as english } from '../../en/acting.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const acting: TranslationOf<typeof english> = {
   palette: {

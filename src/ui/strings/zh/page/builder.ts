@@ -1,5 +1,5 @@
 import type { builder as english } from '../../en/builder.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 export const builder: TranslationOf<typeof english> = {

@@ -1,5 +1,5 @@
 import type { captures as english } from '../../en/captures.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const captures: TranslationOf<typeof english> = {
   lane: {

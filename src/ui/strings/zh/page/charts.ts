@@ -1,5 +1,5 @@
 import type { charts as english } from '../../en/charts.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 const counted = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' 和 ')} ${noun}`];

@@ -1,5 +1,5 @@
 import type { compare as english } from '../../en/compare.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const compare: TranslationOf<typeof english> = {
   compare: {

@@ -1,5 +1,5 @@
 import type { course as english } from '../../en/course.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const course: TranslationOf<typeof english> = {
   course: {

@@ -1,5 +1,5 @@
 import type { diagrams as english } from '../../en/diagrams.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const diagrams: TranslationOf<typeof english> = {
   spacetime: {

@@ -1,5 +1,5 @@
 import type { dock as english } from '../../en/dock.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 export const dock: TranslationOf<typeof english> = {

@@ -1,5 +1,5 @@
 import type { explain as english } from '../../en/explain.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const explain: TranslationOf<typeof english> = {
   rules: {

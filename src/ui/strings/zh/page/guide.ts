@@ -1,5 +1,5 @@
 import type { guide as english } from '../../en/guide.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const guide: TranslationOf<typeof english> = {
   guide: {

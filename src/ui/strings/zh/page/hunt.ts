@@ -1,5 +1,5 @@
 import type { hunt as english } from '../../en/hunt.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 export const hunt: TranslationOf<typeof english> = {

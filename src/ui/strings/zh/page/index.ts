@@ -7,7 +7,7 @@ import { causes } from './causes.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
-import { violationClause } from './damage.ts';
+import { violationClause } from './violation-clause.ts';
 import { designs } from './designs.ts';
 import { diagrams } from './diagrams.ts';
 import { dock } from './dock.ts';
@@ -36,7 +36,7 @@ import { time } from './time.ts';
 import { streams } from './streams.ts';
 import { reads } from './reads.ts';
 import { layouts } from './layouts.ts';
-import { interactions } from './touch.ts';
+import { interactions } from './interactions.ts';
 import { transactions } from './transactions.ts';
 
 /** The page's strings in Simplified Chinese. Terms that Chinese engineers use in English (Region, leader, resolved ts …) are not translated. */

@@ -1,5 +1,5 @@
 import type { layouts as english } from '../../en/layouts.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const layouts: TranslationOf<typeof english> = {
   layouts: {

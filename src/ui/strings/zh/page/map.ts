@@ -1,5 +1,5 @@
 import type { map as english } from '../../en/map.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const map: TranslationOf<typeof english> = {
   map: {

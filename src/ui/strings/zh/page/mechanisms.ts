@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../model/words/amounts.ts';
 import type { mechanisms as english } from '../../en/mechanisms.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 const rows = (count: number) => `${formatCount(count)} 行`;
 

@@ -1,7 +1,7 @@
 import { formatRoundedMs } from '../../../../model/words/amounts.ts';
 import type { outcome as english } from '../../en/outcome.ts';
 import { bytes, count } from '../../format.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const outcome: TranslationOf<typeof english> = {
   outcome: {

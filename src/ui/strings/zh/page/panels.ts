@@ -1,5 +1,5 @@
 import type { panels as english } from '../../en/panels.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const panels: TranslationOf<typeof english> = {
   inspector: {

@@ -1,5 +1,5 @@
 import type { pictures as english } from '../../en/pictures.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const pictures: TranslationOf<typeof english> = {
   pictures: {

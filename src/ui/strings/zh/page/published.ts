@@ -1,6 +1,6 @@
 import type { PublishedId } from '../../../../scenario/published/rows.ts';
 import type { published as english, PublishedRowText } from '../../en/published.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   'store-killed': { title: '一个 store 被强制终止', published: '约 15 s 没有 I/O' },

@@ -1,6 +1,6 @@
 import type { reads as english } from '../../en/reads.ts';
 import { briefDuration, decimal, seconds } from '../../format.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const reads: TranslationOf<typeof english> = {
   reads: {

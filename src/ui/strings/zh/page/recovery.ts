@@ -1,5 +1,5 @@
 import type { recovery as english } from '../../en/recovery.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const recovery: TranslationOf<typeof english> = {
   recovery: {

@@ -1,7 +1,7 @@
 import { briefDuration, count, secondsWithTenths } from '../../format.ts';
 import { NAMED_LEADERS_MAX } from '../../en/result.ts';
 import type { result as english } from '../../en/result.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const result: TranslationOf<typeof english> = {
   result: {

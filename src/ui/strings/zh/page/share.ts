@@ -1,5 +1,5 @@
 import type { share as english } from '../../en/share.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const share: TranslationOf<typeof english> = {
   share: {

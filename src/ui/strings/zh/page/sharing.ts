@@ -1,5 +1,5 @@
 import type { sharing as english } from '../../en/sharing.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const sharing: TranslationOf<typeof english> = {
   sharing: {

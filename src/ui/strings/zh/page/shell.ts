@@ -1,5 +1,5 @@
 import type { shell as english } from '../../en/shell.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const shell: TranslationOf<typeof english> = {
   app: {

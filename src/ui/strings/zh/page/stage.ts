@@ -1,6 +1,6 @@
 import { briefDuration, count as grouped, secondsWithTenths } from '../../format.ts';
 import type { stage as english } from '../../en/stage.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 const MESSAGES: Readonly<Record<string, string>> = {
   append: '追加',

@@ -1,5 +1,5 @@
 import type { stories as english } from '../../en/stories.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const stories: TranslationOf<typeof english> = {
   stories: {

@@ -1,5 +1,5 @@
 import type { time as english } from '../../en/time.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 export const time: TranslationOf<typeof english> = {
   timeline: {

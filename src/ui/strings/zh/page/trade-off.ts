@@ -1,5 +1,5 @@
 import type { MetricComparison, tradeOff as english } from '../../en/trade-off.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 
 function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison): string {
   if (other === '') return `${name}为 ${own}${ownLine && `（${ownLine}）`}`;

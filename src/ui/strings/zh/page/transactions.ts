@@ -1,6 +1,6 @@
 import type { transactions as english } from '../../en/transactions.ts';
 import { briefDuration, bytes, count } from '../../format.ts';
-import type { TranslationOf } from '../../said.ts';
+import type { TranslationOf } from '../../translation-of.ts';
 import { marked } from '../../marked.ts';
 
 const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;

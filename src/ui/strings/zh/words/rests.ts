@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../../model/time.ts';
-import type { PdIdleSentences } from '../../../../model/words/rests.ts';
+import type { PdIdleSentences } from '../../../../model/words/pd-idle.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
 /** Chinese text for the reasons why a PD scheduler is idle. */

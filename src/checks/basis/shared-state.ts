@@ -1,0 +1,151 @@
+import { ACCOUNTS_ONLY, initialTables } from '../../model/catalogue.ts';
+import type { TableSpec } from '../../model/catalogue.ts';
+import type { SystemConfig } from '../../model/config.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { DisasterRecoverySpec } from '../../model/recovery.ts';
+import { US_PER_S } from '../../model/time.ts';
+import { AckedVersions } from './acked-versions.ts';
+import { Forfeits } from './forfeits.ts';
+import { EffectiveTxns } from './effective-txns.ts';
+import { EffectiveWrites } from './effective-writes.ts';
+import { KeyTable } from './key-table.ts';
+import { LostWrites } from './lost-writes.ts';
+import { ReplicatedTables } from './replicated-tables.ts';
+import { PeerLogs } from './peer-log.ts';
+import { RegionStateTable } from './region-state-table.ts';
+import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
+import { TXN } from '../../model/settings/txn.ts';
+
+/** The default of `watchdogUs`: a lock-resolution lag of 20 s, an interval of 10 s and a tick of 2 s, plus 1 s for the messages. */
+const WATCHDOG_US = 33 * US_PER_S;
+
+/** A changefeed as the scenario document defines it. Its keys are user keys, not encoded keys. */
+export interface PlannedChangefeed extends DisasterRecoverySpec {
+  readonly id: ChangefeedId;
+  readonly startKey: string;
+  readonly endKey: string;
+  readonly filter?: readonly string[];
+  readonly sink?: string;
+  readonly bdrMode?: boolean;
+  readonly splitKeys?: readonly string[];
+}
+
+export function changefeedCovers(
+  { id, startKey, endKey }: PlannedChangefeed,
+  key: string,
+  ts: number,
+  owed: ReplicatedTables,
+): boolean {
+  return (
+    owed.row(id, key, ts) ??
+    ((startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
+      (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey)))
+  );
+}
+
+/** The state that all checks of one run share, so that it is derived from the trace only once. */
+export class SharedCheckState {
+  /** How long a capture may take to resolve an expired lock that holds back a resolved ts. */
+  readonly watchdogUs: number;
+  /** Numbers the user keys. The table only grows and a key keeps its number, so clones share it. */
+  readonly keys: KeyTable;
+  readonly rows: RegionStateTable;
+  readonly writes: EffectiveWrites;
+  readonly txns: EffectiveTxns;
+  readonly logs: PeerLogs;
+  readonly acked: AckedVersions;
+  readonly choices: Forfeits;
+  readonly lost: LostWrites;
+  readonly owed: ReplicatedTables;
+  /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
+  readonly hasPoints: boolean;
+  /** The greatest staleness that the document gives a reader; null without readers. */
+  stalenessUs: number | null = null;
+  /** How long a deadlock between transactions may last. */
+  deadlockUs = 2 * TXN.lockWaitUs.real;
+  /** True if stores cache at least as many timestamps as they do in the library's stories. */
+  hasUsualCache = true;
+
+  constructor(
+    watchdogUs = WATCHDOG_US,
+    hasPoints = true,
+    readonly changefeeds: readonly PlannedChangefeed[] = [],
+    /** Raft's shortest election timeout; 0 if it is not known. */
+    readonly electionUs = 0,
+    /** The tables that the run begins with. */
+    catalogue = ACCOUNTS_ONLY,
+    from?: SharedCheckState,
+  ) {
+    this.watchdogUs = watchdogUs;
+    this.hasPoints = hasPoints;
+    if (from === undefined) {
+      this.keys = new KeyTable();
+      this.rows = new RegionStateTable();
+      this.writes = new EffectiveWrites(this.rows, catalogue);
+      this.txns = new EffectiveTxns(this.rows);
+      this.logs = new PeerLogs(this.rows);
+      this.acked = new AckedVersions();
+      this.choices = new Forfeits(changefeeds.flatMap(({ sink }) => sink ?? []));
+      this.lost = new LostWrites(this);
+      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY ? [] : changefeeds);
+      return;
+    }
+    this.stalenessUs = from.stalenessUs;
+    this.hasUsualCache = from.hasUsualCache;
+    this.deadlockUs = from.deadlockUs;
+    this.keys = from.keys;
+    this.rows = from.rows.clone();
+    this.writes = from.writes.clone(this.rows);
+    this.txns = from.txns.clone(this.rows);
+    this.logs = from.logs.clone(this.rows);
+    this.acked = from.acked.clone();
+    this.choices = from.choices.clone();
+    this.lost = from.lost.clone(this);
+    this.owed = from.owed.clone(this.writes);
+  }
+
+  /** Creates the shared state of the checks for a run with these settings. */
+  static of(
+    { ticdc, raft, causalTs, txn }: SystemConfig,
+    hasPoints: boolean,
+    changefeeds: readonly PlannedChangefeed[] = [],
+    tables?: readonly TableSpec[],
+    stalenessUs: number | null = null,
+    longestRoundTripUs = 0,
+  ): SharedCheckState {
+    const { resolveLockLagUs, resolveLockIntervalUs, resolveLockTickUs } = ticdc;
+    const watchdogUs = resolveLockLagUs + resolveLockIntervalUs + resolveLockTickUs + US_PER_S;
+    const catalogue = tables === undefined ? ACCOUNTS_ONLY : { initial: initialTables(tables), jobs: [] };
+    const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
+      (name) => causalTs[name] >= CAUSAL_TS[name].watchable,
+    );
+    const basis = new SharedCheckState(
+      watchdogUs,
+      hasPoints,
+      changefeeds,
+      raft.electionTicks * raft.tickUs,
+      catalogue,
+    );
+    basis.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
+    basis.stalenessUs = stalenessUs;
+    basis.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
+    return basis;
+  }
+
+  /** True if changefeeds replicate in both directions. */
+  get bdrMode(): boolean {
+    return this.changefeeds.some(({ bdrMode }) => bdrMode === true);
+  }
+
+  clone(): SharedCheckState {
+    return new SharedCheckState(
+      this.watchdogUs,
+      this.hasPoints,
+      this.changefeeds,
+      this.electionUs,
+      this.writes.catalogue,
+      this,
+    );
+  }
+}

@@ -1,0 +1,30 @@
+import { AssertionError } from '../base/assert.ts';
+import type { SimTime } from '../model/time.ts';
+import { US_PER_S } from '../model/time.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
+import type { CliDependencies } from './dependencies.ts';
+
+/** How much of a run is fingerprinted for a link without a moment, which plays from the beginning. */
+const BEGINNING_US = 10 * US_PER_S;
+/** The most queue items that are run to fingerprint a link: a few seconds of work. The fingerprint ends there. */
+const ITEMS_MAX = 100_000;
+
+/** Returns the fingerprint digits of a run up to the moment of its link; null if the scenario cannot be run. */
+export function linkFingerprintOf(
+  scenario: ScenarioDoc,
+  at: SimTime | null,
+  { createEngine }: Pick<CliDependencies, 'createEngine'>,
+): LinkFingerprint | null {
+  try {
+    const built = createEngine(scenario, { history: false });
+    if (!built.ok) return null;
+    const until = at ?? BEGINNING_US;
+    built.value.advance(until, ITEMS_MAX);
+    return built.value.print(until);
+  } catch (error) {
+    // If the simulator hits a bug, the link is needed all the more, so go on without a fingerprint.
+    if (error instanceof AssertionError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,68 @@
+import type { Result } from '../base/result.ts';
+import { fail, ok } from '../base/result.ts';
+import type { Scrape } from '../engine/metrics/families.ts';
+import { openMetrics } from '../engine/metrics/openmetrics.ts';
+import type { Args } from './args.ts';
+import type { Io, RunningServer } from './io.ts';
+import type { HeadlessEngine } from './dependencies.ts';
+
+const PORT_MAX = 65_535;
+const SECOND_MS = 1_000;
+
+/**
+ * Exports a run's metrics. `--metrics FILE` saves what Prometheus would scrape in each simulated second. `--serve-metrics PORT` lets a real
+ * Prometheus scrape it, and then the run goes no faster than real time.
+ */
+export class MetricsExporter {
+  private readonly scrapes: Scrape[] = [];
+  private newest: Scrape = { at: 0, samples: [] };
+  private served: RunningServer | null = null;
+  private startedMs = 0;
+
+  private constructor(
+    private readonly file: string | null,
+    private readonly io: Io,
+  ) {}
+
+  /** Creates the exporter from the flags; null if neither `--metrics` nor `--serve-metrics` is given. */
+  static async asked(args: Args, io: Io): Promise<Result<MetricsExporter | null>> {
+    const file = args.value('--metrics');
+    const word = args.value('--serve-metrics');
+    if (file === null && word === null) return ok(null);
+    if (file?.trim() === '') return fail('--metrics: expected the name of a file, got nothing');
+    const problem = file === null ? null : await io.probeFile(file);
+    if (problem !== null) return fail(`--metrics: ${file}: ${problem}`);
+    const out = new MetricsExporter(file, io);
+    if (word === null) return ok(out);
+    const port = /^\d{1,5}$/.test(word) ? Number(word) : -1;
+    if (port < 0 || port > PORT_MAX)
+      return fail(`--serve-metrics: expected a port from 0 to ${PORT_MAX}, got ${JSON.stringify(word)}`);
+    const served = await io.serve(port, () => openMetrics([out.newest], false));
+    if ('problem' in served) return fail(`--serve-metrics: port ${port} ${served.problem}`);
+    io.err(
+      `metrics: http://127.0.0.1:${served.port}/metrics, as long as the run goes on; scrape with honor_labels: true\n`,
+    );
+    out.served = served;
+    out.startedMs = io.now();
+    return ok(out);
+  }
+
+  /** Scrapes the engine; call after each simulated second. While metrics are served, also waits for real time to catch up. */
+  readonly read = async (engine: HeadlessEngine, second: number): Promise<void> => {
+    this.newest = engine.scrape();
+    if (this.file !== null) this.scrapes.push(this.newest);
+    if (this.served === null) return;
+    await this.io.sleep(Math.max(0, this.startedMs + second * SECOND_MS - this.io.now()));
+  };
+
+  /** Writes the file of `--metrics`, if one was asked for. Returns an error message, or null. */
+  async write(): Promise<string | null> {
+    if (this.file === null) return null;
+    const problem = await this.io.writeFile(this.file, openMetrics(this.scrapes, true));
+    return problem === null ? null : `--metrics: ${this.file}: ${problem}`;
+  }
+
+  close(): void {
+    this.served?.close();
+  }
+}

@@ -1,0 +1,88 @@
+import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
+import { MIB } from '../../model/settings/setting.ts';
+import { maxBy, idsOf, sum } from '../lists.ts';
+import { minMsUnderLimits } from '../store-limit.ts';
+import { SECOND } from '../time.ts';
+import type { Layout } from './layout.ts';
+import type { PlannedStore } from './planned-store.ts';
+
+/** A lower bound on the time that a change takes, and the limit that sets it. */
+export interface MinDuration {
+  readonly ms: number;
+  readonly limit: 'add-peer' | 'remove-peer' | 'snapshot-rate' | 'schedule-limit' | 'restart' | 'none';
+  /** The stores that are at the deciding limit. For a store limit, `perMinute` is how many replicas per minute they allow together. */
+  readonly stores: readonly number[];
+  readonly perMinute: number;
+}
+
+/** TiKV's default `snap-io-max-bytes-per-sec`, in MiB. No output of PD includes the real setting. */
+export const SNAPSHOT_MIB_PER_S = DEFAULT_CONFIG.store.snapshotBytesPerS / MIB;
+
+export const NO_MIN_DURATION: MinDuration = { ms: 0, limit: 'none', stores: [], perMinute: 0 };
+
+/**
+ * Returns the minimum time of a plan's moves. `inSnapshot` is the bytes sent for each byte that PD counts, and `runToCompletion` is how many
+ * operators PD runs at a time.
+ */
+export function minMoveDuration(layout: Layout, inSnapshot: number, atOnce: number): MinDuration {
+  const { sites, reasons, largestMib } = layout;
+  const staying = sites.filter(({ isLost }) => !isLost);
+  const sendingMs = (mib: number, stores: number): number =>
+    mib <= 0 ? 0 : (SECOND * mib * inSnapshot) / (stores * SNAPSHOT_MIB_PER_S);
+  // The snapshot rate limits receiving too (tikv: components/raftstore/src/store/snap.rs).
+  const receiving = (targets: readonly PlannedStore[], cost: number, mib: number): MinDuration[] => [
+    byStoreLimit('add-peer', targets, cost),
+    {
+      ...NO_MIN_DURATION,
+      limit: 'snapshot-rate',
+      stores: idsOf(targets),
+      ms: sendingMs(mib, targets.length),
+    },
+  ];
+  const demands = [...layout.demands.values()];
+  const allMib = sum(sites, ({ gets }) => gets.mib);
+  const bounds: MinDuration[] = [
+    // Replicas that can go only to certain stores are bound by the limits of those stores.
+    ...[
+      ...demands.map((demand) => demand.sites),
+      new Set(demands.flatMap((demand) => [...demand.sites])),
+    ].flatMap((group) => {
+      const within = demands.filter((demand) => [...demand.sites].every((site) => group.has(site)));
+      return receiving(
+        [...group],
+        sum(within, ({ cost }) => cost),
+        sum(within, ({ mib }) => mib),
+      );
+    }),
+    // Balancing ends only when each store has its share.
+    ...(reasons.has('balance') ? staying : []).flatMap((site) => [
+      ...receiving([site], site.gets.cost - site.gives.cost, site.gets.mib - site.gives.mib),
+      byStoreLimit('remove-peer', [site], site.gives.cost - site.gets.cost),
+    ]),
+    // A store that is being emptied must give up all its replicas within its own limit. Among the other stores, PD has a choice.
+    ...sites
+      .filter(({ isLost }) => isLost)
+      .map((site) => byStoreLimit('remove-peer', [site], site.gives.cost)),
+    byStoreLimit(
+      'remove-peer',
+      staying,
+      sum(staying, ({ gives }) => gives.cost),
+    ),
+    {
+      ...NO_MIN_DURATION,
+      limit: 'snapshot-rate',
+      ms: Math.max(sendingMs(largestMib, 1), sendingMs(allMib, sites.filter(({ isDead }) => !isDead).length)),
+    },
+    { ...NO_MIN_DURATION, limit: 'schedule-limit', ms: sendingMs(allMib, atOnce) },
+  ];
+  return maxBy([NO_MIN_DURATION, ...bounds], ({ ms }) => ms) ?? NO_MIN_DURATION;
+}
+
+function byStoreLimit(
+  limit: 'add-peer' | 'remove-peer',
+  sites: readonly PlannedStore[],
+  cost: number,
+): MinDuration {
+  const limits = sites.map((site) => (limit === 'add-peer' ? site.addLimit : site.removeLimit));
+  return { limit, stores: idsOf(sites), perMinute: sum(limits, Number), ms: minMsUnderLimits(cost, limits) };
+}

@@ -1,0 +1,48 @@
+import type { ClusterName } from '../../model/ids.ts';
+import { RegionTable } from '../../model/region-table.ts';
+import type { Region } from '../../model/region.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { World } from '../../sim/world.ts';
+import type { Run } from '../run/run.ts';
+import { lagUs, pdTimeUs } from '../run/monitors.ts';
+import { regionsOf } from '../servers/regions.ts';
+
+/** A run at one moment, with a cache for the search for causes. Many waits lead to the same Region or link, so each is looked up once. */
+export class RunMoment {
+  readonly world: World;
+  /** True if a process is stopped or a fault is active. Otherwise only what is late needs to be examined. */
+  readonly isDisturbed: boolean;
+  private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
+  private readonly known = new Map<string, unknown>();
+
+  constructor(readonly run: Run) {
+    this.world = run.world;
+    this.isDisturbed =
+      run.conductor.faults.length > 0 || [...run.world.allProcesses()].some(({ health }) => health !== 'up');
+  }
+
+  /** Returns a cluster's Regions according to the replicas with the newest epochs, whatever PD has heard. */
+  regions(cluster: ClusterName): RegionTable<{ readonly region: Region }> {
+    let table = this.tables.get(cluster);
+    if (table !== undefined) return table;
+    table = new RegionTable();
+    this.tables.set(cluster, table);
+    const all = [...regionsOf(this.world, undefined, cluster).values()];
+    for (const region of all.sort((a, b) => (a.startKey < b.startKey ? -1 : 1))) table.upsert({ region });
+    return table;
+  }
+
+  once<T>(key: string, find: () => T): T {
+    if (!this.known.has(key)) this.known.set(key, find());
+    return this.known.get(key) as T;
+  }
+
+  /** How far a timestamp is behind PD's clock; `otherwise` if that clock cannot tell. */
+  ageUs(ts: Ts, otherwise = 0): number {
+    const us = lagUs(
+      this.once('pd time', () => pdTimeUs(this.world)),
+      ts,
+    );
+    return us < 0 ? otherwise : us;
+  }
+}

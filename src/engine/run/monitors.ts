@@ -1,0 +1,155 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import { physicalMs } from '../../model/ts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import type { World } from '../../sim/world.ts';
+import { thresholdsOf } from '../outcome/thresholds.ts';
+import type { TimeThresholds } from '../outcome/thresholds.ts';
+import { Positions } from '../outcome/positions.ts';
+import { NEVER_IDLE } from '../outcome/idle.ts';
+import type { IdleState } from '../outcome/idle.ts';
+import { ServiceMeter } from '../outcome/service.ts';
+import { changefeedIntoDatabase } from '../recovery/index.ts';
+import { CaptionTracker } from './caption-tracker.ts';
+import { pdLeader } from '../servers/pd.ts';
+import { MemoryEstimate } from './memory.ts';
+import { Progress } from './progress.ts';
+import { PublishedResolvedTs } from './published.ts';
+import { Rates } from './rates.ts';
+import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts';
+
+const BLOCKED_KEPT = 16;
+
+/** The resolved-ts lag and the checkpoint lag in µs; −1 while there is nothing to measure. */
+export interface Lags {
+  readonly resolvedUs: number;
+  readonly checkpointUs: number;
+}
+
+/**
+ * The observers that are part of a run's state: what the run needs to continue, and what a frame shows. It is kept small, because every
+ * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `Analysis`.
+ */
+export class RunMonitors {
+  readonly progress: Progress;
+  readonly patience: TimeThresholds;
+  readonly service: ServiceMeter;
+  readonly positions: Positions;
+  /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
+  readonly published: PublishedResolvedTs;
+  rest: IdleState;
+  readonly beats: CaptionTracker;
+  readonly rates: Rates;
+  readonly memory: MemoryEstimate;
+  /** The state of the rehearsal; null if the document rehearses no plan. */
+  rehearsal: Rehearsal | null;
+  private readonly scenario: ScenarioDoc;
+  private readonly forPage: boolean;
+  /** The current sink URI of each changefeed, from the document and later changes; '' for a changefeed that names no sink. */
+  readonly sinks: Map<ChangefeedId, string>;
+  /** The locks that clients ran into last, oldest first. The list is replaced, never mutated. */
+  blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
+  /** The lags at the last sample. */
+  private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
+
+  constructor(
+    scenario: ScenarioDoc,
+    forPage: boolean,
+    memoryBytes: number = LIMITS.memoryBytes,
+    from: RunMonitors | null = null,
+  ) {
+    this.scenario = scenario;
+    this.forPage = forPage;
+    this.positions = new Positions(from?.positions);
+    this.published = new PublishedResolvedTs(from?.published);
+    if (from === null) {
+      this.progress = new Progress(scenario);
+      this.beats = CaptionTracker.of(scenario.beats);
+      this.rates = new Rates();
+      this.memory = new MemoryEstimate(scenario, memoryBytes);
+      this.rehearsal = scenario.rehearsal === undefined ? null : REHEARSAL_START;
+      this.patience = thresholdsOf(scenario);
+      this.service = new ServiceMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
+      this.rest = NEVER_IDLE;
+      this.sinks = new Map(scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
+    } else {
+      this.progress = from.progress.clone(scenario);
+      this.beats = from.beats.clone();
+      this.rates = from.rates.clone();
+      this.memory = from.memory.clone();
+      this.rehearsal = from.rehearsal;
+      this.patience = from.patience;
+      this.service = from.service.clone();
+      this.rest = from.rest;
+      this.sinks = new Map(from.sinks);
+      this.blocked = from.blocked;
+      this.sampled = from.sampled;
+    }
+  }
+
+  clone(): RunMonitors {
+    return new RunMonitors(this.scenario, this.forPage, this.memory.budget, this);
+  }
+
+  /** Processes a trace record. Returns true if the record may have made the run idle. */
+  observe(record: TraceRecord): boolean {
+    const { event } = record;
+    const { kind } = event;
+    this.beats.observe(record);
+    this.memory.observe(event);
+    if (this.rehearsal !== null) this.rehearsal = followRehearsal(this.rehearsal, record, this.scenario);
+    this.positions.observe(record);
+    if (this.forPage) this.published.observe(event);
+    if (kind === 'changefeed.writes-to') this.sinks.set(event.changefeed, event.sink);
+    if (kind === 'changefeed.state-changed' && event.state === 'removed') this.sinks.delete(event.changefeed);
+    if (kind === 'txn.blocked') {
+      const { key, lockTs } = event;
+      this.blocked = [
+        ...this.blocked.filter((each) => each.key !== key).slice(1 - BLOCKED_KEPT),
+        { key, lockTs },
+      ];
+    }
+    return this.progress.observe(event);
+  }
+
+  /** The lags of the changefeed that is furthest behind, as last sampled. */
+  get lags(): Lags {
+    return this.sampled;
+  }
+
+  /** Samples rates, service and lags. Called every `SAMPLE_US` of simulated time. */
+  sample(world: World): void {
+    if (this.forPage) this.rates.sample(world);
+    this.service.sample(world);
+    const pdNowUs = pdTimeUs(world);
+    let resolvedUs = -1;
+    let checkpointUs = -1;
+    for (const { resolved, checkpoint } of this.positions.changefeeds.values()) {
+      resolvedUs = Math.max(resolvedUs, lagUs(pdNowUs, resolved));
+      checkpointUs = Math.max(checkpointUs, lagUs(pdNowUs, checkpoint));
+    }
+    this.sampled = { resolvedUs, checkpointUs };
+  }
+}
+
+/** The current time on the wall clock of PD's leader, in µs. */
+export function pdTimeUs(world: World): SimTime {
+  return world.now + world.wallOffsetUs(world.process(pdLeader(world)));
+}
+
+/** PD hands out timestamps up to this far ahead of its clock when many are requested at once; further only after the clock went back. */
+const TSO_AHEAD_US = 50 * US_PER_MS;
+
+/**
+ * How far `ts` is behind PD's clock. Returns −1 if that is unknown: `ts` has no physical time yet, or PD's clock is behind the timestamps
+ * that it has issued.
+ */
+export function lagUs(pdNowUs: number, ts: Ts): number {
+  const ms = physicalMs(ts);
+  const lag = Math.floor(pdNowUs - ms * US_PER_MS);
+  return ms === 0 || lag < -TSO_AHEAD_US ? -1 : Math.max(0, lag);
+}

@@ -1,0 +1,254 @@
+import { must } from '../../base/assert.ts';
+import { Rng } from '../../base/rng.ts';
+import { ACTION_DECLARATIONS, actionStatement } from '../../model/actions/index.ts';
+import { typedActionStatement } from '../../model/actions/raw.ts';
+import { initialTables } from '../../model/catalogue.ts';
+import type { Action } from '../../model/command.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { changefeedIds } from '../../model/recovery.ts';
+import { firstSchema } from '../../model/schema.ts';
+import type { Schema } from '../../model/schema.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { World } from '../../sim/world.ts';
+import { specOfChangefeed } from '../../systems/ticdc/index.ts';
+import { continueLoads } from '../actions/run.ts';
+import { followDemand } from '../liveness/index.ts';
+import { advanceFailover, followFailover } from '../recovery/index.ts';
+import type { Failover } from '../recovery/index.ts';
+import { withRolesFilled } from '../actions/roles.ts';
+import type { Refusal } from '../api.ts';
+import { isInitialChangefeed } from '../servers/captures.ts';
+import { Churn } from './churn.ts';
+import type { ActiveFault, ActionSituation, ActionContext, CommandState } from '../actions/handler.ts';
+import { whyDiscouraged, whyImpossible, perform, actionStatementIn } from '../actions/index.ts';
+import { OrderTracker } from '../actions/order-tracker.ts';
+import type { OrderOrigin } from '../actions/order-tracker.ts';
+import type { RollingRestart } from '../actions/rolling-restart.ts';
+import { stepRollingRestart } from '../actions/rolling-restart.ts';
+import type { Progress } from './progress.ts';
+
+/** A changefeed of the document that is yet to be created during the run. */
+interface Awaited {
+  readonly spec: ChangefeedSpec;
+  /** When the changefeed is due; Infinity until the event that its `atUs` counts from has happened. */
+  readonly dueAt: SimTime;
+}
+
+/**
+ * Carries out what the document schedules. At one moment the order is: changefeeds, churn, a rolling restart, a failover, open orders,
+ * commands. It acts from outside the world, after all queue items of that moment.
+ */
+export class ScheduleRunner implements CommandState {
+  /** How many of the document's commands have been carried out or refused so far. */
+  executed = 0;
+  faults: readonly ActiveFault[] = [];
+  refusals: readonly Refusal[] = [];
+  /** The commands that were carried out, although a user would have been refused them. */
+  discouraged: readonly Refusal[] = [];
+  changefeeds: ReadonlySet<ChangefeedId>;
+  /** When each changefeed was requested, including those removed since. A changefeed that is not due yet is absent. */
+  askedAt: ReadonlyMap<ChangefeedId, SimTime>;
+  generations: ReadonlyMap<ChangefeedId, number> = new Map();
+  schema: Schema;
+  jobs: CommandState['jobs'] = [];
+  txns: CommandState['txns'] = new Map();
+  readonly orders: OrderTracker;
+  rolling: RollingRestart | null = null;
+  lost = false;
+  failover: Failover | null = null;
+  demand: CommandState['demand'] = null;
+  isContinued = false;
+  /** When to tell new or restarted clients that the run is continued; Infinity if none needs telling. */
+  private loadsDueAt = Infinity;
+  private awaited: readonly Awaited[];
+  private churns: Churn[];
+
+  constructor(scenario: ScenarioDoc, from: ScheduleRunner | null = null) {
+    this.schema = from?.schema ?? firstSchema(initialTables(scenario.cluster.tables));
+    this.orders = from?.orders.clone() ?? new OrderTracker();
+    if (from !== null) {
+      this.executed = from.executed;
+      this.faults = from.faults;
+      this.refusals = from.refusals;
+      this.changefeeds = from.changefeeds;
+      this.askedAt = from.askedAt;
+      this.generations = from.generations;
+      this.jobs = from.jobs;
+      this.txns = from.txns;
+      this.discouraged = from.discouraged;
+      this.rolling = from.rolling;
+      this.lost = from.lost;
+      this.failover = from.failover;
+      this.demand = from.demand;
+      this.isContinued = from.isContinued;
+      this.loadsDueAt = from.loadsDueAt;
+      this.awaited = from.awaited;
+      this.churns = from.churns.map((churn) => churn.clone());
+      return;
+    }
+    const { changefeeds } = scenario.cluster;
+    this.changefeeds = changefeedIds(changefeeds);
+    this.askedAt = new Map([...changefeedIds(changefeeds.filter(isInitialChangefeed))].map((id) => [id, 0]));
+    this.awaited = changefeeds
+      .filter((spec) => !isInitialChangefeed(spec))
+      .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
+    const root = Rng.fromSeed(scenario.seed);
+    this.churns = scenario.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
+  }
+
+  /** When the next scheduled action is due; Infinity if there is none. */
+  nextAt(scenario: ScenarioDoc): SimTime {
+    let next = scenario.commands[this.executed]?.at ?? Infinity;
+    for (const { dueAt } of this.awaited) if (dueAt < next) next = dueAt;
+    for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
+    if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
+    if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
+    return Math.min(next, this.orders.nextAt, this.loadsDueAt);
+  }
+
+  /** Call with each record. Returns true if the record has made some scheduled action due. */
+  follow(progress: Progress, record: TraceRecord): boolean {
+    const { failover } = this;
+    if (failover !== null) this.failover = followFailover(failover, record);
+    const { event, at } = record;
+    if (this.demand !== null) this.demand = followDemand(this.demand, event);
+    if (event.kind === 'ddl.done')
+      this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
+    const hasEndedOrder = this.orders.hear(event, at);
+    const mayHaveNewClient = this.isContinued && event.kind.startsWith('process.');
+    if (mayHaveNewClient) this.loadsDueAt = at;
+    return (
+      this.followWorkloads(progress, at) || hasEndedOrder || mayHaveNewClient || this.failover !== failover
+    );
+  }
+
+  /** Schedules the changefeeds that wait for a workload's progress. Returns true if one was scheduled just now. */
+  private followWorkloads(progress: Progress, now: SimTime): boolean {
+    let found = false;
+    for (const { spec, dueAt } of this.awaited)
+      if (dueAt === Infinity && this.hasCome(spec, progress)) found = true;
+    if (!found) return false;
+    this.awaited = this.awaited.map((entry) =>
+      entry.dueAt === Infinity && this.hasCome(entry.spec, progress)
+        ? { spec: entry.spec, dueAt: now + entry.spec.atUs }
+        : entry,
+    );
+    return true;
+  }
+
+  private hasCome({ after }: ChangefeedSpec, progress: Progress): boolean {
+    return after === 'first-puts'
+      ? progress.firstPutsDone
+      : after === 'workload' && this.isPlanOver(progress);
+  }
+
+  /** True once the workloads have ended, or the run is continued: its load then never ends, so nothing may wait for that end. */
+  private isPlanOver(progress: Progress): boolean {
+    return progress.workloadsFinished || this.isContinued;
+  }
+
+  /** Performs the first of the actions that are due at `world.now`. */
+  performNext(scenario: ScenarioDoc, world: World, progress: Progress): void {
+    const before = this.changefeeds;
+    this.performDue(scenario, world, progress);
+    for (const id of this.changefeeds) if (!before.has(id)) this.noteAsked(id, world.now);
+  }
+
+  private noteAsked(id: ChangefeedId, at: SimTime): void {
+    this.askedAt = new Map(this.askedAt).set(id, at);
+  }
+
+  private performDue(scenario: ScenarioDoc, world: World, progress: Progress): void {
+    const { now } = world;
+    const stage = (giver: Omit<OrderOrigin, 'at'> | null): ActionContext => {
+      const on: ActionContext = {
+        ...{ scenario, world, standing: this, progress },
+        give: (order) => this.orders.give(order, { ...must(giver, 'who gives an order'), at: now }, on),
+      };
+      return on;
+    };
+    if (this.loadsDueAt <= now) {
+      this.loadsDueAt = Infinity;
+      world.external(() => continueLoads(scenario, world));
+      return;
+    }
+    const due = this.awaited.find((entry) => entry.dueAt <= now);
+    if (due !== undefined) {
+      this.create(due, stage({ command: null, says: ['do.create-changefeed', due.spec.id] }));
+      return;
+    }
+    const churn = this.churns.find((each) => each.nextAt <= now);
+    if (churn !== undefined) {
+      world.external(() => churn.tick(world, this.isPlanOver(progress)));
+      return;
+    }
+    const { rolling } = this;
+    if (rolling !== null && rolling.nextAt <= now) {
+      this.rolling = world.external(() =>
+        stepRollingRestart(
+          rolling,
+          stage({ command: null, says: actionStatement({ do: 'rollingRestart' }) }),
+        ),
+      );
+      return;
+    }
+    const { failover } = this;
+    if (failover !== null && failover.nextAt <= now) {
+      this.failover = world.external(() => advanceFailover(failover, stage(null), progress));
+      return;
+    }
+    if (this.orders.lookAfterNext(stage(null))) return;
+    const command = scenario.commands[this.executed];
+    if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
+  }
+
+  situation(scenario: ScenarioDoc, world: World): ActionSituation {
+    return { scenario, world, standing: this };
+  }
+
+  clone(scenario: ScenarioDoc): ScheduleRunner {
+    return new ScheduleRunner(scenario, this);
+  }
+
+  private create({ spec }: Awaited, { world, give }: ActionContext): void {
+    this.noteAsked(spec.id, world.now);
+    this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
+    // Skip a changefeed that was removed before it was due.
+    if (this.generations.has(spec.id)) return;
+    world.external(() => give(['begin', specOfChangefeed(spec, 'beginning')]));
+  }
+
+  private execute(
+    command: ScenarioCommand,
+    scenario: ScenarioDoc,
+    world: World,
+    stage: (giver: Omit<OrderOrigin, 'at'>) => ActionContext,
+  ): void {
+    this.executed++;
+    const id = `c${this.executed}`;
+    const action = withRolesFilled(actionOf(command), world);
+    const reason = whyImpossible(action, this.situation(scenario, world));
+    world.external(() => {
+      if (reason !== null) {
+        this.refusals = [...this.refusals, { id, at: world.now, action, reason }];
+        world.trace('', { kind: 'command.refused', id, action: action.do, reason });
+        return;
+      }
+      const against = whyDiscouraged(action, this.situation(scenario, world));
+      if (against !== null)
+        this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
+      const says = actionStatementIn(action, world);
+      const given = ACTION_DECLARATIONS[action.do].hashedAsTyped ? typedActionStatement(action) : says;
+      world.trace('', { kind: 'command.applied', id, action: action.do, given, says });
+      perform(action, stage({ command: this.executed - 1, says }));
+    });
+  }
+}
+
+/** Returns the command without its time. */
+function actionOf(command: ScenarioCommand): Action {
+  const { at: _at, ...action } = command;
+  return action;
+}

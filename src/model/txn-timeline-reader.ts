@@ -1,0 +1,389 @@
+import type { ChangefeedId, ProcessId, RegionId, StoreId } from './ids.ts';
+import type { SimTime } from './time.ts';
+import type { EventOf, TraceEvent, TraceKind, TraceRecord } from './trace.ts';
+import { TS_ZERO } from './ts.ts';
+import type { Ts } from './ts.ts';
+import { txnHasId } from './txn-timeline.ts';
+import type { TxnChange, TxnReplication, TxnEnd, TxnTimeline, TxnStep, TxnStepKind } from './txn-timeline.ts';
+
+/** The trace events from which transaction timelines are built. A run with transactions keeps them from its start. */
+export const TXN_TIMELINE_KINDS: readonly TraceKind[] = [
+  'txn.statement',
+  'txn.begun',
+  'txn.read',
+  'txn.read-for-update',
+  'txn.locked',
+  'txn.lock-proposed',
+  'txn.heart-beat-proposed',
+  'txn.waits',
+  'txn.deadlock',
+  'txn.locks-moved',
+  'txn.locks-lost',
+  'txn.prewriting',
+  'txn.prewrite-proposed',
+  'txn.commit-proposed',
+  'txn.rollback-proposed',
+  'txn.committed',
+  'txn.aborted',
+  'txn.unknown',
+  'process.crashed',
+  'cdc.sent-txn',
+  'cdc.sent',
+  'puller.resolved',
+  'sink.wrote',
+  'sql.committed',
+];
+
+/** The trace query whose records `TxnTimelineReader` reads. A transaction of 1,000 rows has about 7,000 of them. */
+export const TXN_TIMELINE_FILTER = {
+  limit: Infinity,
+  kinds: TXN_TIMELINE_KINDS,
+  region: null,
+  process: null,
+  text: '',
+} as const;
+
+const NAMED_MAX = 8;
+const HOLDERS_MAX = 8;
+const CHANGES_MAX = 4;
+/** A transaction that holds the resolved ts back for at least this long counts as slow. Every healthy commit holds it for less. */
+export const LONG_HOLD_US = 300_000;
+
+/** The number of recent transactions that are kept. The chart shows no older ones. */
+const DRAFTS_MAX = 5_000;
+
+/** Builds the timelines of transactions from the trace. While a run moves forward, each record is read only once. */
+export class TxnTimelineReader {
+  private reader = new Reader();
+  private last: TraceRecord | undefined;
+
+  /**
+   * Returns the newest named transactions, those that held the resolved ts back for long, and the one whose id is `followed`; oldest first.
+   * `records` are those of `TXN_TIMELINE_FILTER` up to `now`.
+   */
+  upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnTimeline[] {
+    const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
+    if (read < 0) this.reader = new Reader();
+    for (const { at, event } of records.slice(read + 1)) this.reader.read(at, event);
+    this.last = records.at(-1);
+    const { drafts } = this.reader;
+    const holdsLong = ({ life: { hold } }: Draft) =>
+      hold !== null && (hold.to ?? now) - hold.from >= LONG_HOLD_US;
+    const wanted = new Set([
+      ...drafts.filter(({ life }) => life.name !== null).slice(-NAMED_MAX),
+      ...drafts.filter(holdsLong).slice(-HOLDERS_MAX),
+      ...drafts.filter(({ life }) => txnHasId(life, followed)),
+    ]);
+    if (drafts.length > 2 * DRAFTS_MAX)
+      this.reader.keepOnly(new Set([...wanted, ...drafts.slice(-DRAFTS_MAX)]));
+    return drafts
+      .filter((draft) => wanted.has(draft))
+      .map((draft) => {
+        const { life } = draft;
+        // Once the records no longer reach back to the transaction's commit, the earlier result is kept.
+        if ((records[0]?.at ?? 0) <= (life.end?.at ?? 0)) Object.assign(life, deliveryOf(draft, records));
+        if ((records[0]?.at ?? 0) <= life.from) life.changes = changesOf(draft, records);
+        return { ...life, rows: draft.keys.size };
+      });
+  }
+}
+
+interface Draft {
+  readonly life: { -readonly [Field in keyof TxnTimeline]: TxnTimeline[Field] };
+  readonly client: ProcessId;
+  readonly keys: Set<string>;
+  readonly prewritten: Set<string>;
+  /** The transaction's in-memory locks, by key. `region` is null once a split may have moved the lock. */
+  readonly inMemory: Map<string, { readonly store: StoreId; region: RegionId | null }>;
+  hasSentPrewrites: boolean;
+}
+
+class Reader {
+  drafts: Draft[] = [];
+  private readonly byRequest = new Map<number, Draft>();
+  private readonly byStartTs = new Map<Ts, Draft>();
+  private readonly open = new Set<Draft>();
+
+  read(at: SimTime, event: TraceEvent): void {
+    if ('cluster' in event && event.cluster !== 'upstream') return;
+    switch (event.kind) {
+      case 'txn.statement':
+        return this.onStatement(at, event);
+      case 'txn.begun':
+        return this.onBegun(at, event);
+      case 'txn.deadlock':
+        return changeWait(this.byStartTs.get(event.cycle[0] ?? TS_ZERO), { deadlockAt: at });
+      case 'txn.locks-moved':
+        return this.onMoved(event);
+      case 'txn.locks-lost':
+        return this.onLost(at, event);
+      case 'process.crashed':
+        for (const draft of this.open) if (draft.client === event.process) abandon(draft, at);
+        return;
+      default: {
+        const draft = 'startTs' in event ? this.byStartTs.get(event.startTs) : undefined;
+        if (draft === undefined) return;
+        if ('client' in event) atClient(draft, at, event);
+        else atStore(draft, at, event);
+        if (draft.life.end !== null) this.open.delete(draft);
+      }
+    }
+  }
+
+  /** Discards all transactions except those in `kept` and those that are still open. */
+  keepOnly(kept: ReadonlySet<Draft>): void {
+    const stays = (draft: Draft) => kept.has(draft) || this.open.has(draft);
+    this.drafts = this.drafts.filter(stays);
+    for (const index of [this.byRequest, this.byStartTs])
+      for (const [id, draft] of index) if (!stays(draft)) index.delete(id);
+  }
+
+  private add(at: SimTime, client: ProcessId, request: number, name: string | null): Draft {
+    const life: Draft['life'] = {
+      ...{ name, startTs: TS_ZERO, commitTs: null, says: null, mode: 'pessimistic', from: at, rows: 0 },
+      ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
+      ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
+    };
+    const sets = { keys: new Set<string>(), prewritten: new Set<string>() };
+    const draft: Draft = { life, client, ...sets, inMemory: new Map(), hasSentPrewrites: false };
+    this.drafts.push(draft);
+    this.open.add(draft);
+    this.byRequest.set(request, draft);
+    return draft;
+  }
+
+  private onStatement(at: SimTime, { client, request, txn, statement }: EventOf<'txn.statement'>): void {
+    if (statement === 'begin') {
+      this.add(at, client, request, txn);
+      return;
+    }
+    const draft = this.byRequest.get(request);
+    if (draft === undefined || draft.life.end !== null) return;
+    endStep(draft, at, 'idle');
+    draft.life.statements = [...draft.life.statements, { at, is: statement }];
+  }
+
+  private onBegun(at: SimTime, event: EventOf<'txn.begun'>): void {
+    const { client, request, startTs, says, mode = 'optimistic' } = event;
+    // Skips the transactions of captures and readers.
+    if (!client.startsWith('client-')) return;
+    const before = this.byRequest.get(request);
+    const draft = before?.life.startTs === TS_ZERO ? before : this.add(at, client, request, null);
+    Object.assign(draft.life, { startTs, says, mode });
+    if (before !== undefined && before !== draft) draft.life.from = before.life.from;
+    endStep(draft, at, before === draft ? 'start-ts' : 'earlier');
+    this.byStartTs.set(startTs, draft);
+  }
+
+  private onMoved({ store, why }: EventOf<'txn.locks-moved'>): void {
+    if (why !== 'split') return;
+    for (const { inMemory } of this.open)
+      for (const lock of inMemory.values()) if (lock.store === store) lock.region = null;
+  }
+
+  private onLost(at: SimTime, { store, region }: EventOf<'txn.locks-lost'>): void {
+    for (const { life, inMemory } of this.open) {
+      const keys = [...inMemory].flatMap(([key, lock]) =>
+        lock.store === store && (lock.region ?? region) === region ? [key] : [],
+      );
+      for (const key of keys) inMemory.delete(key);
+      life.lost = [...life.lost, ...keys.map((key) => ({ at, key, store, region }))];
+    }
+  }
+}
+
+function atClient(draft: Draft, at: SimTime, event: TraceEvent): void {
+  const { life, keys } = draft;
+  const isWaiting = life.waits.at(-1)?.to === null;
+  switch (event.kind) {
+    case 'txn.read':
+      return endStep(draft, at, 'read');
+    case 'txn.read-for-update': {
+      const [key = ''] = event.keys;
+      for (const each of event.keys) keys.add(each);
+      const locked = {
+        key,
+        count: event.keys.length,
+        kept: draft.inMemory.has(key) ? 'memory' : 'log',
+      } as const;
+      endStep(draft, at, isWaiting ? 'wait' : 'lock', locked);
+      return changeWait(draft, { to: at });
+    }
+    case 'txn.prewriting':
+      draft.hasSentPrewrites = true;
+      return endStep(draft, at, 'fresh-ts');
+    case 'txn.committed':
+      for (const key of event.keys) keys.add(key);
+      addFirstTrip(draft, at - event.latencyUs);
+      life.commitTs = event.commitTs;
+      endStep(draft, at, life.steps.at(-1)?.is === 'prewrite' ? 'commit-primary' : 'prewrite');
+      life.end = { is: 'committed', at, protocol: event.protocol };
+      return;
+    case 'txn.aborted':
+      endStep(draft, at, isWaiting ? 'wait' : failedStepOf(draft));
+      life.end = { is: 'aborted', at, error: event.error };
+      return changeWait(draft, { to: at });
+    case 'txn.unknown':
+      endStep(draft, at, 'prewrite');
+      life.end = { is: 'unknown', at };
+      return;
+    default:
+  }
+}
+
+function failedStepOf({ life, hasSentPrewrites }: Draft): TxnStepKind {
+  if (life.statements.at(-1)?.is === 'rollback') return 'rollback';
+  return hasSentPrewrites || life.mode === 'optimistic' ? 'prewrite' : 'lock';
+}
+
+/** Adds the first step of a workload's transaction. Its request for a start ts leaves no record, but its latency shows when that was sent. */
+function addFirstTrip({ life }: Draft, askedAt: SimTime): void {
+  if (life.name !== null || askedAt >= life.from) return;
+  const [first, ...rest] = life.steps;
+  life.steps =
+    first?.is === 'earlier'
+      ? [{ ...first, from: askedAt }, ...rest]
+      : [{ is: 'start-ts', from: askedAt, to: life.from }, ...life.steps];
+  life.from = askedAt;
+}
+
+function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
+  const { life, keys, prewritten, inMemory } = draft;
+  if (event.kind === 'txn.locked') {
+    life.firstLockAt ??= at;
+    if (event.kept === 'memory') inMemory.set(event.key, { store: event.store, region: event.region });
+    return;
+  }
+  if (event.kind === 'txn.waits') {
+    // A waiter asks again after each timeout.
+    if (life.waits.at(-1)?.to === null) changeWait(draft, { key: event.key, holderTs: event.holderTs });
+    else
+      life.waits = [
+        ...life.waits,
+        { key: event.key, holderTs: event.holderTs, from: at, to: null, deadlockAt: null },
+      ];
+    return;
+  }
+  if ('key' in event && typeof event.key === 'string') inMemory.delete(event.key);
+  if (event.kind === 'txn.heart-beat-proposed') life.heartbeats = [...life.heartbeats, at];
+  if (event.kind === 'txn.prewrite-proposed' && event.op !== 'lock') {
+    draft.hasSentPrewrites = true;
+    keys.add(event.key);
+    prewritten.add(event.key);
+    life.hold = { from: life.hold?.from ?? at, to: null };
+  }
+  if (event.kind === 'txn.commit-proposed') {
+    if (life.end === null && life.commitTs === null && event.onePc !== true) endStep(draft, at, 'prewrite');
+    life.commitTs = event.ts;
+    resolve(draft, event.key, { is: 'committed', at, protocol: null });
+  }
+  if (event.kind === 'txn.rollback-proposed') resolve(draft, event.key, { is: 'aborted', at, error: null });
+}
+
+/** Records that a lock was committed or rolled back. If the client never learned the transaction's result, `end` becomes the result. */
+function resolve(draft: Draft, key: string, end: TxnEnd): void {
+  const { life, prewritten } = draft;
+  if (prewritten.delete(key) && prewritten.size === 0 && life.hold !== null)
+    life.hold = { ...life.hold, to: end.at };
+  if (life.end?.is !== 'unknown') return;
+  endStep(draft, end.at, 'abandoned');
+  life.end = end;
+}
+
+function abandon(draft: Draft, at: SimTime): void {
+  const { life, hasSentPrewrites } = draft;
+  if (life.end !== null) return;
+  const isOpen = life.mode === 'pessimistic' && !hasSentPrewrites;
+  endStep(draft, at, isOpen ? 'idle' : 'prewrite');
+  changeWait(draft, { to: at });
+  life.end = isOpen ? { is: 'aborted', at, error: null } : { is: 'unknown', at };
+}
+
+function endStep({ life }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep['locked']): void {
+  const from = life.steps.at(-1)?.to ?? life.from;
+  if (to > from) life.steps = [...life.steps, { is, from, to, ...(locked && { locked }) }];
+}
+
+/** Changes the wait that has not ended, if there is one. */
+function changeWait(draft: Draft | undefined, change: Partial<TxnTimeline['waits'][number]>): void {
+  if (draft === undefined) return;
+  draft.life.waits = draft.life.waits.map((wait) => (wait.to === null ? { ...wait, ...change } : wait));
+}
+
+function deliveryOf(
+  { life: { commitTs, end }, keys }: Draft,
+  records: readonly TraceRecord[],
+): Pick<TxnTimeline, 'passedAt' | 'copies'> {
+  if (commitTs === null || end?.is !== 'committed') return { passedAt: null, copies: [] };
+  const spans = new Map<string, SimTime | null>();
+  const copies = new Map<ChangefeedId, TxnReplication & { readonly written: Set<string> }>();
+  const copy = (
+    changefeed: ChangefeedId,
+    at: SimTime,
+    rows: readonly string[],
+    database: ProcessId | null,
+  ) => {
+    const known = copies.get(changefeed) ?? {
+      changefeed,
+      database,
+      pieces: [],
+      doneAt: null,
+      written: new Set(),
+    };
+    if (known.doneAt !== null || rows.every((key) => known.written.has(key))) return;
+    for (const key of rows) known.written.add(key);
+    const pieces = database === null ? known.pieces : [...known.pieces, { at, rows: rows.length }];
+    copies.set(changefeed, { ...known, pieces, doneAt: known.written.size === keys.size ? at : null });
+  };
+  const isOwn = (key: string, ts: Ts | undefined) => ts === commitTs && keys.has(key);
+  for (const { at, event } of records) {
+    if (at < end.at) continue;
+    if (event.kind === 'puller.resolved' && copies.size === 0) {
+      const span = `${event.changefeed} ${event.span}`;
+      spans.set(span, spans.get(span) ?? (event.ts >= commitTs ? at : null));
+    }
+    if (event.kind === 'sink.wrote' && isOwn(event.key, event.ts))
+      copy(event.changefeed, at, [event.key], null);
+    if (event.kind === 'sql.committed')
+      copy(
+        event.changefeed,
+        at,
+        event.keys.filter((key, i) => isOwn(key, event.tss[i])),
+        event.process,
+      );
+  }
+  const passed = [...spans.values()].filter((at) => at !== null);
+  // A span that has been split reports no more, but a row at the sink proves that the resolved ts has passed the commit.
+  const hasPassed = passed.length > 0 && (passed.length === spans.size || copies.size > 0);
+  return {
+    passedAt: hasPassed ? Math.max(...passed) : null,
+    copies: [...copies.values()].map(({ changefeed, database, pieces, doneAt }) => ({
+      changefeed,
+      database,
+      pieces,
+      doneAt,
+    })),
+  };
+}
+
+function changesOf(
+  { life: { from, startTs, commitTs }, keys }: Draft,
+  records: readonly TraceRecord[],
+): TxnChange[] {
+  if (keys.size > CHANGES_MAX) return [];
+  const reached = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
+  const reach = (key: string, isOwn: boolean, place: TxnChange['reached']) => {
+    // A new subscription resends rows that the target already has, which must not move them back.
+    if (isOwn && reached.has(key) && reached.get(key) !== 'target') reached.set(key, place);
+  };
+  for (const { at, event } of records) {
+    if (at < from) continue;
+    if (event.kind === 'cdc.sent-txn')
+      reach(event.key, event.startTs === startTs, event.what === 'prewrite' ? 'prewrite' : 'store');
+    if (event.kind === 'cdc.sent') reach(event.key, event.ts === commitTs, 'commit');
+    if (event.kind === 'sink.wrote') reach(event.key, event.ts === commitTs, 'target');
+    if (event.kind === 'sql.committed')
+      for (const [i, key] of event.keys.entries()) reach(key, event.tss[i] === commitTs, 'target');
+  }
+  return [...reached].map(([key, place]) => ({ key, reached: place }));
+}

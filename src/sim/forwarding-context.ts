@@ -1,0 +1,73 @@
+import type { Rng } from '../base/rng.ts';
+import type { ProcessId, RegionId } from '../model/ids.ts';
+import type { RequestEvent } from '../model/request.ts';
+import type { LimitId } from '../model/server-limits.ts';
+import type { CoveragePointId } from '../model/coverage-points.ts';
+import type { WriteRefusal } from '../model/target-errors.ts';
+import type { TraceEvent } from '../model/trace.ts';
+import type { Context, Message, Timer, Work } from './actor.ts';
+
+/** A `Context` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
+export class ForwardingContext implements Context {
+  protected readonly ctx: Context;
+
+  constructor(ctx: Context) {
+    this.ctx = ctx;
+  }
+
+  get self(): ProcessId {
+    return this.ctx.self;
+  }
+
+  monotonicUs(): number {
+    return this.ctx.monotonicUs();
+  }
+
+  wallMs(): number {
+    return this.ctx.wallMs();
+  }
+
+  rng(stream: string): Rng {
+    return this.ctx.rng(stream);
+  }
+
+  send(to: ProcessId, message: Message): void {
+    this.ctx.send(to, message);
+  }
+
+  setTimer(delayUs: number, timer: Timer): void {
+    this.ctx.setTimer(delayUs, timer);
+  }
+
+  write(work: Work, bytes: number): void {
+    this.ctx.write(work, bytes);
+  }
+
+  enqueue(lane: string, work: Work, costUs: number, tag = ''): void {
+    this.ctx.enqueue(lane, work, costUs, tag);
+  }
+
+  trace(event: TraceEvent): void {
+    this.ctx.trace(event);
+  }
+
+  refusals(): readonly WriteRefusal[] {
+    return this.ctx.refusals();
+  }
+
+  report(event: RequestEvent): void {
+    this.ctx.report(event);
+  }
+
+  limit(id: LimitId): number {
+    return this.ctx.limit(id);
+  }
+
+  reaches(id: LimitId, count: number, region?: RegionId): boolean {
+    return this.ctx.reaches(id, count, region);
+  }
+
+  sometimes(id: CoveragePointId, condition?: boolean, region?: RegionId): void {
+    this.ctx.sometimes(id, condition, region);
+  }
+}

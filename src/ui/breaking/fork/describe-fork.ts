@@ -1,0 +1,223 @@
+import { must } from '../../../base/assert.ts';
+import {
+  isSlow,
+  type CardArrow,
+  type EventCard,
+  type CardEvent,
+  type Fork,
+  type TimedViolation,
+} from '../../../model/fork.ts';
+import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
+import { withDisplayNames } from '../../../model/log.ts';
+import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
+import type { Ts } from '../../../model/ts.ts';
+import { matchViolation } from '../../../model/words/violations/cases.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
+import { withZoneNames } from '../../base/zone-name.ts';
+import { commandLabel } from '../../state/command-labels.ts';
+import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
+import type { ForkFormatters } from '../../strings/fork-strings.ts';
+import { lazyStrings, tell } from '../../strings/index.ts';
+import type { Receipt } from '../../causes/receipt-data.ts';
+import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
+import type { BreakResult } from '../run-both.ts';
+import { shortTs } from '../../strings/format.ts';
+
+export interface DescribedCard extends EventCard {
+  readonly lane: string;
+  /** The sentence that says what the process does wrong without the rule; '' on every card but the rule's step. */
+  readonly lapse: string;
+  readonly text: string;
+}
+
+/** At most this many needed commands are listed. Further ones are in a collapsed section. */
+const NAMED_MAX = 2;
+
+/** True for the answer to a client's request. Its card names the store that answered, which may not be the leader. */
+const isAnswer = (event: CardEvent): boolean =>
+  event.kind === 'client.acked' || (event.kind === 'txn.read' && event.keys.length === 1);
+/** True for a replicated write. Its card names the capture that sent it, which may have been replaced. */
+const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
+
+export const forkStrings = (): ForkStrings => lazyStrings('fork', forkEn);
+
+export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
+
+/** Returns the texts of an explanation (a fork) in the page's language. */
+export function describeFork(fork: Fork, both: BreakResult) {
+  const rule = both.rule?.id ?? '';
+  const quotes = new KeyValueFormatter(both, fork);
+  const names = namesIn(fork, quotes);
+  const tellCard = (card: EventCard): DescribedCard => {
+    const who = card.process;
+    const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
+      (part) => part !== '',
+    );
+    const text = parts.map(sentence).join(' ');
+    const lane = laneName(who);
+    const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${who} `;
+    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + forkStrings().lapses[rule]) : '' };
+  };
+  const cards = fork.cards.map(tellCard);
+  const tellHarm = ({ says }: TimedViolation) =>
+    sentence(matchViolation(forkStrings().harms, says)?.(names) ?? quotes.tell(says));
+  const later = laterIn(both, fork.origin, tellHarm);
+  return {
+    cards,
+    needs: needsOf(fork, both.scenario, quotes),
+    origin: tellHarm(fork.origin),
+    later,
+    instead: fork.instead.map(tellCard),
+    keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
+    /** The formatters for keys and timestamps, in which every transaction on a card already has its number. */
+    names,
+  };
+}
+
+export const laneName = (who: string): string =>
+  who === '' ? forkStrings().network : capitalized(named(who));
+
+/** Prepares text that was built with an explanation's `names` for display: servers get their names, and the marks are removed. */
+export const toDisplayText = (text: string): string => stripQuoteMarks(named(text));
+
+const isRequest = (command: ScenarioCommand): boolean =>
+  command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
+
+/** Describes the needed commands that no card shows. Client requests come last, since the cards show their outcome. */
+function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
+  const all = needs.commands.flatMap((place) => commands[place] ?? []);
+  const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
+  const tellCommand = (command: ScenarioCommand) => {
+    const key = 'key' in command ? command.key : undefined;
+    const text = commandLabel(
+      key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
+      commands,
+    );
+    // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
+    const told = isRequest(command)
+      ? text
+      : rewriteOutsideQuotes(text, (own) => withZoneNames(named(own), cluster));
+    return forkStrings().commandAt(told, formatSeconds(command.at));
+  };
+  return {
+    named: first.map(tellCommand),
+    folded: all.filter((each) => !first.includes(each)).map(tellCommand),
+  };
+}
+
+function eventsOn(
+  { at, events, healedAt }: EventCard,
+  names: ForkFormatters,
+  { commands }: ScenarioDoc,
+): string {
+  // The trace records a lost disk as a crash.
+  const losesDisk = (process: string) =>
+    commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
+  const told = events
+    .map((event) =>
+      event.kind === 'process.crashed' && losesDisk(event.process)
+        ? forkStrings().losesDisk(event.process)
+        : (forkStrings().events[event.kind] as (event: CardEvent, names: ForkFormatters) => string)(
+            event,
+            names,
+          ),
+    )
+    .join(forkStrings().and);
+  return healedAt === null ? told : forkStrings().until(told, formatSeconds(healedAt));
+}
+
+function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
+  const { applied, delayed, answered, sentBy } = forkStrings();
+  const { events, messages, appliedAt, isStep } = card;
+  const index = cards.indexOf(card);
+  const sender = messages.at(-1)?.from ?? '';
+  // Behind a slow link every message is late, so only those on an arrow to this card, or before the rule's step, are mentioned.
+  const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
+    isSlow,
+  );
+  // A proposed write reads as if it were done, which misleads if the next card comes before the write is applied.
+  const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
+  return [
+    isOvertaken ? applied(formatSeconds(appliedAt)) : '',
+    ...late.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
+    sender !== '' && events.some(isAnswer) ? answered(sender) : '',
+    sender.startsWith('capture') && events.some(isCopy) ? sentBy(sender) : '',
+  ];
+}
+
+/**
+ * Describes the headline's violation, if the cards lead only to its first case; else null. A crash between the two is mentioned, since it
+ * may be what made the loss permanent.
+ */
+function laterIn(
+  { damage, receipt, receiptAt, crashes }: BreakResult,
+  origin: TimedViolation,
+  tellHarm: (harm: TimedViolation) => string,
+): string | null {
+  const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage));
+  if (total === null) return null;
+  const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
+  const then = crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, more.length))} `;
+  return `${then}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
+}
+
+function totalOf(receipt: Receipt | null): string | null {
+  if (receipt?.holds !== false) return null;
+  if (receipt.form === 'value')
+    return receipt.found.label === 'copiedSum'
+      ? forkStrings().sumsDiffer(String(receipt.told.value), String(receipt.found.value))
+      : null;
+  return forkStrings().keysDiffer(receipt.differing);
+}
+
+export function arrowLabel({ messages }: CardArrow): string {
+  const { via, slow, messages: kinds } = forkStrings();
+  const { kind, to } = must(messages[0], 'message of an arrow');
+  const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
+  const name = kind === 'cdc.resolved' ? kinds.resolved : plain;
+  const delays = messages.filter(isSlow).map(({ at, sentAt }) => at - sentAt);
+  return [
+    messages.length > 1 ? via(named(to)) : name,
+    ...(delays.length === 0 ? [] : [slow(formatDuration(delays.reduce((a, b) => a + b)))]),
+  ].join(' · ');
+}
+
+const named = (text: string): string =>
+  rewriteOutsideQuotes(text, (own) =>
+    withDisplayNames(own.replaceAll(/\br-store-/g, `${forkStrings().downstream} store-`)),
+  );
+
+/** Capitalizes a sentence's first word, unless that is a key or an id. */
+const capitalized = (text: string): string =>
+  text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+
+const sentence = (text: string): string =>
+  stripQuoteMarks(forkStrings().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
+
+function namesIn({ cards, origin: { says } }: Fork, quotes: KeyValueFormatter): ForkFormatters {
+  const harmed = new Set<unknown>(says);
+  const transactions: Ts[] = [];
+  return {
+    who: '',
+    entry: says[0] === 'state-machine-safety.other-command' ? says[3] : 0,
+    hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
+    key: (key) => quotes.key(key),
+    ts: shortTs,
+    granted: (last, count) => shortTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
+    value: (value) => quotes.value(value),
+    txn(startTs) {
+      const index = transactions.indexOf(startTs);
+      return index < 0 ? forkStrings().transaction(transactions.push(startTs)) : `T${index + 1}`;
+    },
+    rows(keys, values) {
+      const rows = keys.map((key, i) => `${quotes.bareKey(key)} = ${quotes.value(values[i] ?? null)}`);
+      return rows[keys.findIndex((key) => harmed.has(key))] ?? rows.slice(0, 2).join(', ');
+    },
+    change({ keys, tss }) {
+      const scores = keys.map((key, i) => Number(harmed.has(key)) + Number(harmed.has(tss[i])));
+      const index = scores.indexOf(Math.max(...scores));
+      return [quotes.bareKey(keys[index] ?? ''), shortTs(tss[index] as Ts)];
+    },
+    tell,
+  };
+}

@@ -1,0 +1,98 @@
+import { isSlow } from '../../../../model/fork.ts';
+import type { ProcessId } from '../../../../model/ids.ts';
+import type { SimTime } from '../../../../model/time.ts';
+import { centre, clamp, inflateRect, overlaps, rect } from '../../../base/geometry.ts';
+import type { Point, Rect } from '../../../base/geometry.ts';
+import { DOT_PX, OPEN_BAR_PX, PADDING_PX, labelWidth } from './extents.ts';
+import { type Label, LANE_NAMES_PX } from '../../../lanes/drawing.ts';
+import type { Rows } from './rows.ts';
+import type { LabelledHistory } from './labels.ts';
+
+/** A mark or bar within this time of an arrow's end counts as having sent or received the message. */
+const NEAR_US = 5_000;
+const NOWHERE = rect(0, 0, 0, 0);
+
+/** The connectors between a history's lanes: message arrows, and the shading of overlaps. A label that finds no free place is left out. */
+export interface Connectors {
+  readonly flights: readonly {
+    readonly from: Point;
+    readonly to: Point;
+    readonly isSlow: boolean;
+    readonly text: Label | null;
+  }[];
+  readonly overlaps: readonly { readonly box: Rect; readonly text: Label | null }[];
+}
+
+export function connectorsOf(told: LabelledHistory, rows: Rows, width: number): Connectors {
+  const { bars, marks, xOf, gaps } = rows;
+  const taken = [...bars.flatMap(({ box, text }) => [box, text.box]), ...marks.map(({ box }) => box)];
+  const label = (words: string, near: readonly Point[]): Label | null => {
+    const w = labelWidth(words);
+    const box = near
+      .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_PX, width - w - 4), middle - 7, w, 14))
+      .find((each) => each.y >= 0 && !taken.some((other) => overlaps(other, each)));
+    if (words === '' || box === undefined) return null;
+    taken.push(inflateRect(box, 2));
+    return { words, box };
+  };
+  const lines = told.flights.map((flight) => ({
+    flight,
+    from: anchorOf(rows, flight.from, flight.sentAt, flight.to),
+    to: anchorOf(rows, flight.to, flight.at, flight.from),
+  }));
+  const isCrossed = ({ x, y: at }: Point, w: number) =>
+    lines.some(({ from, to }) => {
+      const share = (at - from.y) / (to.y - from.y);
+      const crossing = from.x + (to.x - from.x) * share;
+      return share > 0 && share < 1 && crossing > x - PADDING_PX && crossing < x + w + PADDING_PX;
+    });
+  const shaded = told.overlaps.map(({ bars: places, from, to, label: words }) => {
+    const boxes = places.map((i) => bars[i]?.box ?? NOWHERE);
+    const [top = 0, bottom = 0] = boxes.map((each) => centre(each).y).sort((a, b) => a - b);
+    const right = to === null ? Math.max(...boxes.map(({ x, w }) => x + w)) : xOf(to);
+    const box = rect(xOf(from), top, right - xOf(from), bottom - top);
+    const heights = gaps.filter((each) => top < each && each < bottom);
+    const w = labelWidth(words);
+    const xs = [
+      box.x + OPEN_BAR_PX,
+      box.x + (box.w - w) / 2,
+      right - w - OPEN_BAR_PX,
+      box.x - w - PADDING_PX,
+      right + PADDING_PX,
+    ];
+    const near = xs.flatMap((x) => heights.map((each) => ({ x, y: each })));
+    return { box, text: label(words, [...near.filter((each) => !isCrossed(each, w)), ...near]) };
+  });
+  const flights = lines.map(({ flight, from, to }) => {
+    const w = labelWidth(flight.label);
+    // The label goes beside the arrow, on the side that the arrow slopes away from.
+    const near = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
+      const [x, along] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];
+      const side = Math.sign(to.y - from.y) * 9;
+      return [
+        { x: x + 6, y: along - side },
+        { x: x - w - 6, y: along + side },
+      ];
+    });
+    return { from, to, isSlow: isSlow(flight), text: label(flight.label, near) };
+  });
+  return { flights, overlaps: shaded };
+}
+
+/** Returns the point where an arrow meets a lane: the edge of the mark or bar that it concerns, on the side that faces the other lane. */
+function anchorOf({ lanes, bars, marks, xOf }: Rows, lane: ProcessId, at: SimTime, other: ProcessId): Point {
+  const middleOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? NOWHERE).y;
+  const x = xOf(at, lane);
+  const near = marks.filter((mark) => Math.abs(mark.at - at) < NEAR_US);
+  const on = bars.filter(({ look }) => look !== 'owed');
+  const box = [
+    ...near.sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)),
+    ...on.filter(({ from }) => Math.abs(from - at) < NEAR_US),
+    ...on.filter(({ look }) => look !== 'fault'),
+    ...on,
+  ].find(
+    (each) => each.lane === lane && each.box.x - DOT_PX < x && x < each.box.x + each.box.w + DOT_PX,
+  )?.box;
+  if (box === undefined) return { x, y: middleOf(lane) };
+  return { x, y: middleOf(other) > box.y ? box.y + box.h : box.y };
+}

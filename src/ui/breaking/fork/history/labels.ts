@@ -1,0 +1,209 @@
+import { samePlain } from '../../../../base/same.ts';
+import { isSlow } from '../../../../model/fork.ts';
+import type { EventCard, CardKind, Fork } from '../../../../model/fork.ts';
+import type {
+  StateBar,
+  RuleDifference,
+  HistoryMessage,
+  RaceHistory,
+  MarkEvent,
+  Overlap,
+  StateId,
+} from '../../../../model/history.ts';
+import type { ProcessId } from '../../../../model/ids.ts';
+import type { SimTime } from '../../../../model/time.ts';
+import { briefDuration } from '../../../strings/format.ts';
+import type { BarFormatters, ForkFormatters } from '../../../strings/fork-strings.ts';
+import { toDisplayText, laneName, forkStrings } from '../describe-fork.ts';
+
+/** The style of a bar. `owed` is for something that should have happened by now. */
+export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
+
+const LOOKS: Readonly<Record<StateId, BarStyle>> = {
+  ...{ leads: 'role', 'leads-pd': 'role', owner: 'role', replicates: 'role' },
+  ...{ asks: 'halfway', splitting: 'halfway', merging: 'halfway', merged: 'halfway', scans: 'halfway' },
+  ...{
+    lease: 'held',
+    session: 'held',
+    snapshot: 'held',
+    subscription: 'held',
+    stamped: 'held',
+    request: 'held',
+    lock: 'held',
+  },
+  ...{ frozen: 'fault', fault: 'fault', down: 'down' },
+  ...{
+    uncommitted: 'owed',
+    'no-replica': 'owed',
+    closed: 'owed',
+    'not-copied': 'owed',
+    'not-sent': 'owed',
+    'lost-lock': 'owed',
+  },
+};
+
+/** For events that only end a state, the state that they end. Such a card is drawn as a dot on that state's bar. */
+const ENDED_BY: { readonly [Kind in CardKind]?: StateId } = {
+  'process.resumed': 'frozen',
+  'pd.stepped-down': 'leads-pd',
+  'txn.locks-lost': 'lock',
+  'raft.snapshot-applied': 'snapshot',
+};
+
+export interface LabelledBar {
+  readonly lane: ProcessId;
+  readonly from: SimTime;
+  readonly to: SimTime | null;
+  readonly look: BarStyle;
+  readonly label: string;
+  /** The indexes in `RaceHistory.bars` that this bar stands for. Faults that begin and end together share a bar. */
+  readonly places: readonly number[];
+}
+
+export interface LabelledMark {
+  readonly lane: ProcessId;
+  readonly at: SimTime;
+  /** The index of the mark's card; null for a mark of the run with the rule. */
+  readonly card: number | null;
+  readonly look: 'event' | 'step' | 'harm' | 'saved' | 'absent';
+  /** The mark's label. With '' the mark is only a dot. */
+  readonly label: string;
+  /** The index of the bar that this mark begins or ends, and is drawn on; else null. */
+  readonly bar: number | null;
+}
+
+export interface LabelledHistory {
+  readonly lanes: readonly { readonly id: ProcessId; readonly name: string }[];
+  readonly moments: readonly Pick<EventCard, 'at' | 'process' | 'isStep'>[];
+  readonly end: SimTime;
+  readonly bars: readonly LabelledBar[];
+  readonly marks: readonly LabelledMark[];
+  readonly flights: readonly (HistoryMessage & { readonly label: string })[];
+  readonly overlaps: readonly (Overlap & { readonly label: string })[];
+  /** The marks that show what differs with the rule on. */
+  readonly saved: readonly LabelledMark[];
+}
+
+/** If the violation is reported this soon after the last card, that card is drawn as the violation. */
+const AT_ONCE_US = 100_000;
+
+/** Returns a history with all its labels in the page's language, ready for layout. */
+export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormatters): LabelledHistory {
+  const { cards, origin } = fork;
+  const markOf = (event: MarkEvent | undefined) => {
+    const tell =
+      event &&
+      (forkStrings().history.marks[event.kind] as
+        | ((own: MarkEvent, n: ForkFormatters) => string)
+        | undefined);
+    return event === undefined || tell === undefined ? '' : toDisplayText(tell(event, names));
+  };
+  const labels = history.bars.map((bar) => toDisplayText(labelOf(bar, history, names)));
+  const bars = joined(history.bars, labels);
+  const marks = cards.flatMap(({ at, process, events, isStep }, card): LabelledMark => {
+    const own = history.bars.findIndex(
+      (bar) => bar.lane === process && bar.from === at && events.some((event) => samePlain(event, bar.event)),
+    );
+    const label =
+      own >= 0 && history.bars[own]?.state !== 'closed'
+        ? ''
+        : markOf(events.find((event) => markOf(event) !== ''));
+    const ended = history.bars.findIndex(
+      (bar) =>
+        bar.lane === process && bar.to === at && events.some(({ kind }) => ENDED_BY[kind] === bar.state),
+    );
+    const place = own >= 0 ? own : ended;
+    const isHarm = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
+    const bar = label === '' && place >= 0 ? bars.findIndex(({ places }) => places.includes(place)) : null;
+    const look = isHarm ? 'harm' : 'event';
+    return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
+  });
+  const tellDifference = (
+    each: RuleDifference,
+  ): Pick<LabelledMark, 'lane' | 'at' | 'look' | 'label'> | undefined => {
+    if (each.is === 'event') return { ...each, look: 'saved', label: markOf(each.event) };
+    if (each.is === 'no-event' || each.is === 'no-answer') {
+      const { process: lane = '', at = 0, events = [] } = cards[each.card] ?? {};
+      return each.is === 'no-event'
+        ? { lane, at, look: 'absent', label: markOf(events[0]) }
+        : { lane, at, look: 'saved', label: forkStrings().history.noAnswer };
+    }
+    const bar = history.bars[each.bar];
+    if (bar === undefined) return undefined;
+    if (each.is === 'no-bar')
+      return { lane: bar.lane, at: bar.from, look: 'absent', label: labels[each.bar] ?? '' };
+    return { lane: bar.lane, at: each.at, look: 'saved', label: forkStrings().history.ends[bar.state] ?? '' };
+  };
+  return {
+    lanes: history.lanes.map((id) => ({ id, name: laneName(id) })),
+    moments: cards,
+    end: origin.at,
+    bars,
+    marks,
+    flights: history.flights.map((flight) => ({ ...flight, label: flightLabel(flight) })),
+    overlaps: history.overlaps.map((overlap) => ({
+      ...overlap,
+      bars: overlap.bars.map((place) => bars.findIndex(({ places }) => places.includes(place))) as [
+        number,
+        number,
+      ],
+      label: toDisplayText(overlapLabel(overlap, history, names)),
+    })),
+    saved: history.differences.flatMap((each) => {
+      const mark = tellDifference(each);
+      if (mark === undefined || mark.label === '') return [];
+      return {
+        lane: mark.lane,
+        at: mark.at,
+        look: mark.look,
+        card: null,
+        bar: null,
+        label: forkStrings().onLane(laneName(mark.lane), mark.label),
+      };
+    }),
+  };
+}
+
+function labelOf(bar: StateBar, { key }: RaceHistory, names: ForkFormatters): string {
+  const own: BarFormatters = {
+    ...names,
+    who: bar.lane,
+    harmedKey: key,
+    subscriber: bar.subscriber ?? '',
+    otherEnd: ([, from, to]) => (from === bar.lane ? to : from).replace('az:', ''),
+  };
+  return (forkStrings().history.bars[bar.state] as (event: StateBar['event'], n: BarFormatters) => string)(
+    bar.event,
+    own,
+  );
+}
+
+function joined(bars: readonly StateBar[], labels: readonly string[]): LabelledBar[] {
+  const isTwin = (a: StateBar, b: StateBar) =>
+    a === b ||
+    (a.state === 'fault' && b.state === 'fault' && a.lane === b.lane && a.from === b.from && a.to === b.to);
+  return bars.flatMap((bar, i) => {
+    const places = bars.flatMap((each, j) => (isTwin(each, bar) ? j : []));
+    const label = [...new Set(places.map((place) => labels[place]))].join(forkStrings().and);
+    return places[0] === i
+      ? { lane: bar.lane, from: bar.from, to: bar.to, look: LOOKS[bar.state], label, places }
+      : [];
+  });
+}
+
+/** Returns a message's label. Only a slow message has one, since a quick one is drawn just to show its sender. */
+function flightLabel(flight: HistoryMessage): string {
+  const { history, messages } = forkStrings();
+  const name = [flight.kind, ...flight.types]
+    .map((kind) => history.messages[kind])
+    .find((each) => each !== undefined);
+  const plain = flight.kind.endsWith('response') ? messages.reply : messages.other;
+  return isSlow(flight) ? history.onItsWay(name ?? plain, briefDuration(flight.at - flight.sentAt)) : '';
+}
+
+function overlapLabel({ bars: places }: Overlap, { bars, key }: RaceHistory, names: ForkFormatters): string {
+  const { overlaps } = forkStrings().history;
+  const leader = places.map((place) => bars[place]).find((bar) => bar?.state !== 'merged');
+  if (leader?.state === 'leads') return overlaps.leads(leader.event.region);
+  return leader?.state === 'replicates' ? overlaps.replicates(names.key(key)) : overlaps['leads-pd'];
+}

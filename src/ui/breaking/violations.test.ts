@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import { ms, traceOf, violationOf } from '../../model/fork-testing.ts';
+import { outcomeWith } from '../../model/testing.ts';
+import {
+  violationToShow,
+  fullExtentAt,
+  isPrevented,
+  isFinalChoice,
+  lostWritesIn,
+  violationsOf,
+} from './violations.ts';
+
+const READ = violationOf(10, 'linearizability.read');
+const rows = (more: number) => violationOf(10, 'checkpoint-soundness.lacks', 'cf', 50, 'a', 40, null, more);
+const TORN = violationOf(10, 'txn-atomicity.carried-in-part');
+const LOST_DDL = violationOf(10, 'ddl-complete.lost');
+const TWO_NUMBERS = violationOf(10, 'causality.earlier', 'a', 40, 1, 50);
+const TWO_LEADERS = violationOf(10, 'election-safety.two-leaders');
+
+describe('the violation that the screen shows', () => {
+  const BY_RANK = [READ, rows(0), TORN, LOST_DDL, TWO_NUMBERS, TWO_LEADERS];
+
+  test.each(BY_RANK.map((each, i) => [each.says[0], i] as const))(
+    'is %s rather than any that a user notices less',
+    (_, i) => {
+      expect(violationToShow(BY_RANK.slice(i).toReversed(), ['election-safety'])).toBe(BY_RANK[i]);
+    },
+  );
+
+  test("is a target's wrong table rather than its wrong message", () => {
+    const table = violationOf(20, 'target-contents.differs');
+    expect(violationToShow([violationOf(10, 'target-contents.untrue'), table], [])).toBe(table);
+  });
+
+  test('is an internal invariant only if the rule guards it', () => {
+    expect(violationToShow([TWO_LEADERS], ['linearizability'])).toBeNull();
+  });
+
+  test('is a diverged log rather than another invariant, guarded or not', () => {
+    const log = violationOf(20, 'state-machine-safety.other-command');
+    expect(violationToShow([TWO_LEADERS, log], ['election-safety'])).toBe(log);
+  });
+
+  test('is the one with most rows, and of equals the first', () => {
+    const all = [rows(1), rows(7), rows(7), rows(3)];
+    expect(violationToShow(all, [])).toBe(all[1]);
+  });
+});
+
+test('the search for a violation ends at a wrong read, 3 s after a torn transaction, and otherwise goes on', () => {
+  expect([fullExtentAt(READ), fullExtentAt(TORN)]).toEqual([ms(10), ms(3010)]);
+  expect([isFinalChoice(READ, ms(10)), isFinalChoice(TORN, ms(3010))]).toEqual([true, true]);
+  expect([
+    isFinalChoice(TORN, ms(3009)),
+    isFinalChoice(rows(0), ms(9000)),
+    isFinalChoice(null, ms(9000)),
+  ]).toEqual([false, false, false]);
+});
+
+test('a rule prevents a violation unless the same check fails with it, at most a second later', () => {
+  const again = (time: number) => [TORN, { ...READ, at: ms(time) }];
+  expect([5, 1010, 1011].map((time) => isPrevented(READ, again(time)))).toEqual([false, false, true]);
+});
+
+test("the violations are read from a trace's records", () => {
+  const { records } = traceOf(
+    '5 a ts.led\n10 - check.violated check=linearizability says=["linearizability.read"]',
+  );
+  expect(violationsOf(records)).toEqual([READ]);
+});
+
+test('the writes that each unsafe recovery has lost add up', () => {
+  const damage = [
+    ['damage.writes-lost', 3],
+    ['damage.other', 100],
+    ['damage.writes-lost', 4],
+  ] as never;
+  expect(lostWritesIn(outcomeWith({ damage }))).toBe(7);
+});

@@ -1,0 +1,64 @@
+import type { Action } from '../../../model/command.ts';
+import { acceptsActions } from '../../base/playable.ts';
+import { refTo, storeOf } from '../../base/refs.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import { applyClick } from '../../state/apply-click.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { say } from '../../strings/index.ts';
+import type { Strings } from '../../strings/index.ts';
+import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
+import { MoreVerbs } from '../../actions/verbs.tsx';
+import { useImportedCluster } from './use-imported.ts';
+import { tryEveryFailure } from '../../state/navigate.ts';
+
+type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }, target: string];
+
+const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+
+/** The action buttons for an imported cluster, which replace the story view's four verbs. They act on the selected store and on its zone. */
+export function ImportedActionButtons() {
+  const page = usePage();
+  const { controller } = page;
+  const selection = useUi((state) => state.selection);
+  const shown = useImportedCluster();
+  if (shown === null) return <div />;
+  const { scenario, frame } = shown;
+  const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
+  // Without a selection, the target store depends only on the document, so that an action and its opposite hit the same store.
+  const store =
+    stores.find(({ id }) => id === storeOf(selection)) ??
+    stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??
+    stores.find(({ id }) => scenario.cluster.stores[id - 1]?.offline === true) ??
+    stores[0];
+  if (store === undefined) return <div />;
+  const { id, process, az: zone, health, service } = store;
+  const name = realStoreName(scenario, id);
+  const isDark = stores.every((each) => each.az !== zone || each.health === 'down');
+  const verbs: readonly Verb[] = [
+    [{ do: PROCESS_VERBS[health], process }, name],
+    [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
+    [{ do: isDark ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
+  ];
+  const hasEnded = !acceptsActions(frame);
+  return (
+    <fieldset className="story-verbs" aria-label={say.story.verbs.title}>
+      {verbs.map(([action, target], place) => (
+        <button
+          key={['process', 'service', 'zone'][place]}
+          type="button"
+          className="story-verb"
+          data-action={JSON.stringify(action)}
+          aria-disabled={hasEnded}
+          title={hasEnded ? say.story.verbs.why.ended : undefined}
+          onClick={() => void (hasEnded || applyClick(controller, action))}
+        >
+          <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
+        </button>
+      ))}
+      <button type="button" className="story-verb max-sm:hidden!" onClick={() => void tryEveryFailure(page)}>
+        <b>{say.layouts.tryEveryFailure}</b>
+      </button>
+      <MoreVerbs target={selection ?? refTo.store(id)} />
+    </fieldset>
+  );
+}

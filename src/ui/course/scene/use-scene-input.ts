@@ -1,0 +1,42 @@
+import { useEffect, useState } from 'react';
+import { useReportReady } from '../../breaking/use-break-result.ts';
+import { usePage, useUi } from '../../state/context.ts';
+import { drawnStop, stopsOf, type Lesson } from '../../state/lesson.ts';
+import type { SceneInput } from './scene.ts';
+import { runToEndWithoutRule } from './without-rule.ts';
+
+/**
+ * Returns the state that the scene draws: the open run at the playhead or, at a lesson stop that removes a rule, the end of the run without
+ * that rule.
+ */
+export function useSceneInput(lesson: Lesson): SceneInput | null {
+  const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
+  const broken = useBrokenEnd(lesson);
+  if (drawnStop(lesson)?.without !== undefined) return broken;
+  // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
+  return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
+}
+
+/**
+ * Returns the end of the lesson's run without its rule, or null until ready. A spare engine computes it while the user reads the earlier
+ * stops.
+ */
+function useBrokenEnd(lesson: Lesson): SceneInput | null {
+  const page = usePage();
+  const { run } = lesson;
+  const { without: rule, at = 0 } = stopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
+  const [end, setEnd] = useState<{ rule: string; moment: SceneInput } | null>(null);
+  const moment = end !== null && end.rule === rule ? end.moment : null;
+  useReportReady(rule ?? '', moment !== null);
+  useEffect(() => {
+    if (rule === undefined) return undefined;
+    const work = new AbortController();
+    const engine = page.startSpareEngine(work.signal);
+    void runToEndWithoutRule(engine, run, rule, at)
+      .then((found) => setEnd({ rule, moment: found }))
+      .catch((error: unknown) => work.signal.aborted || page.crashed(error))
+      .finally(() => engine.close());
+    return () => work.abort();
+  }, [page, run, rule, at]);
+  return moment;
+}

@@ -1,0 +1,19 @@
+import { NoBreakText } from '../widgets/no-break-text.tsx';
+import { splitTerms } from './split.ts';
+import type { TermId } from '../strings/terms.ts';
+import type { MarkupPiece } from '../narration/markup.ts';
+import { TermPieces } from './term.tsx';
+
+/** Renders a sentence with highlights, in which the first occurrence of each technical term opens the glossary. */
+export function TextWithTerms({ pieces }: { pieces: readonly MarkupPiece[] }) {
+  const seen = new Set<TermId>();
+  return pieces.map(({ words, marked }, index) =>
+    marked ? (
+      <mark key={`${index}/${words}`}>
+        <NoBreakText words={words} />
+      </mark>
+    ) : (
+      <TermPieces key={index} pieces={splitTerms(words, seen)} />
+    ),
+  );
+}

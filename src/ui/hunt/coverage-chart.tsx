@@ -1,0 +1,70 @@
+import { useState } from 'react';
+import { marksNotReached } from '../../hunt/index.ts';
+import type { HuntCoverage } from '../../hunt/index.ts';
+import { COVERAGE_POINT_IDS } from '../../model/coverage-points.ts';
+import { say } from '../strings/index.ts';
+
+const subsystemOf = (mark: string) => mark.slice(0, mark.indexOf('.'));
+
+const SUBSYSTEMS = [...new Set(COVERAGE_POINT_IDS.map(subsystemOf))].map((name) => ({
+  name,
+  marks: COVERAGE_POINT_IDS.filter((mark) => subsystemOf(mark) === name),
+}));
+
+/**
+ * Shows the coverage of a hunt that has found no failure. Expanded, it has a square for each coverage point, and lists the points that no
+ * trial reached.
+ */
+export function CoverageChart({ tried }: { tried: HuntCoverage }) {
+  const words = say.hunt.marks;
+  const [isOpen, setOpen] = useState(false);
+  const missed = marksNotReached(tried);
+  const all = COVERAGE_POINT_IDS.length;
+  return (
+    <section className="hunt-chart" aria-label={words.name}>
+      <header>
+        <h2>{words.name}</h2>
+        <p>{words.note(tried.judged, tried.runs, all - missed.length, all)}</p>
+        <button type="button" className="btn" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? words.hide : words.show}
+        </button>
+      </header>
+      <div className="hunt-marks" hidden={!isOpen}>
+        <div>
+          <ul>
+            {SUBSYSTEMS.map(({ name, marks }) => (
+              <li key={name}>
+                <code>{name}</code>{' '}
+                <span className="num">
+                  {marks.filter((mark) => mark in tried.marks).length}/{marks.length}
+                </span>
+                <div aria-hidden="true">
+                  {marks.map((mark) => (
+                    <i
+                      key={mark}
+                      title={words.mark(mark, tried.marks[mark] ?? 0)}
+                      data-reached={mark in tried.marks || undefined}
+                    />
+                  ))}
+                </div>
+              </li>
+            ))}
+          </ul>
+          <p>{words.hint}</p>
+        </div>
+        <section data-scrolls="" tabIndex={0} aria-label={words.missed}>
+          <h3>
+            {words.missed} <span className="num">{missed.length}</span>
+          </h3>
+          <ul>
+            {missed.map((mark) => (
+              <li key={mark}>
+                <code>{mark}</code>
+              </li>
+            ))}
+          </ul>
+        </section>
+      </div>
+    </section>
+  );
+}

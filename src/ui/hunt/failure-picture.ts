@@ -1,0 +1,64 @@
+import { isHang } from '../../hunt/index.ts';
+import type { FailingRun, Finding } from '../../hunt/index.ts';
+import type { RunCondition } from '../../model/condition.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { illustrationOf } from '../breaking/illustration.ts';
+import { advanceTo, findViolation, traceKindsNeeded, receiptIn } from '../breaking/run-both.ts';
+import type { Receipt } from '../causes/receipt-data.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
+import { subjectFor } from '../subjects/for-story.ts';
+import { pictureOf } from '../subjects/picture.ts';
+import type { Picture } from '../subjects/picture.ts';
+import { fetchSubjectRecords } from '../subjects/subject.ts';
+import type { Subject } from '../subjects/subject.ts';
+
+/** The illustration of what goes wrong in a hunt's failing run. */
+export interface FailurePicture {
+  /** A picture of the failure's cause or, if there is none, the receipt that shows a wrong read or row. */
+  readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
+  /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
+  readonly says: ViolationStatement | null;
+}
+
+const BUDGET_MS = 200;
+
+/** Replays a failing run in a spare engine with its trace kept, and illustrates the violation as the "Now break it" screen would. */
+export async function drawFailure(
+  startEngine: () => SpareEngine,
+  { scenario: given, finding }: FailingRun,
+  goal: RunCondition,
+): Promise<FailurePicture> {
+  const scenario = { ...given, stopOnViolation: false };
+  const engine = startEngine();
+  try {
+    const loaded = await engine.load(scenario, null, traceKindsNeeded(scenario));
+    if (!loaded.ok) throw new Error(loaded.error);
+    const damage = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
+    const at = damage?.at ?? finding.at;
+    await advanceTo(engine, at);
+    const stalled = whatStalls(finding, goal);
+    let subject = stalled ?? subjectFor(scenario);
+    if (damage !== null && stalled === null) {
+      const { question, receipt } = await receiptIn(engine, scenario, damage);
+      const cause = illustrationOf(subject, damage, question, [damage]);
+      if (cause?.is === 'picture') subject = cause.subject;
+      else if (question.is !== 'promise' && receipt !== null)
+        return { shown: { receipt }, says: damage.says };
+    }
+    const records = await fetchSubjectRecords(subject, at, (filter) => engine.trace(filter));
+    const { frame } = await engine.seek(at, BUDGET_MS);
+    return { shown: { picture: pictureOf(subject, frame, records) }, says: damage?.says ?? finding.says };
+  } finally {
+    engine.close();
+  }
+}
+
+/**
+ * Returns the view that shows what is stalled if the hunt found a hang or a lag other than write latency, whatever the scenario is about.
+ * Otherwise null.
+ */
+function whatStalls(finding: Finding, goal: RunCondition): Subject | null {
+  if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };
+  if (!isHang(finding)) return null;
+  return { is: finding.says?.[0] === 'not-drained.delivery' ? 'tide' : 'cluster' };
+}

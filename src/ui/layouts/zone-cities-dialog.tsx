@@ -1,0 +1,77 @@
+import { useState } from 'react';
+import { US_PER_MS } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
+import {
+  pairKey,
+  cityMapOf,
+  DEFAULT_CITY_ROUND_TRIP_US,
+  withCityMap,
+} from '../../scenario/layouts/city-map.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { say } from '../strings/index.ts';
+import { ModalDialog } from '../widgets/dialog.tsx';
+
+interface PlacesProps {
+  readonly layout: ScenarioDoc;
+  readonly onDone: (layout: ScenarioDoc) => void;
+  readonly onClose: () => void;
+}
+
+/** A dialog that asks for the city of each zone, and for the round-trip times between the cities. */
+export function ZoneCitiesDialog({ layout, onDone, onClose }: PlacesProps) {
+  const [given] = useState(() => cityMapOf(layout));
+  const [cityOf, setCityOf] = useState(given.cityOf);
+  const { places: words, city: nameOf } = say.layouts;
+  const { azs } = layout.cluster;
+  const used = [...new Set(cityOf.values())].sort();
+  const pairs = used.flatMap((a, i) => used.slice(i + 1).map((b) => [a, b] as const));
+  const submit = (form: FormData) => {
+    const usOf = (key: string) => [key, Math.round(Number(form.get(key)) * US_PER_MS)] as const;
+    onDone(
+      withCityMap(layout, { cityOf, roundTripsUs: new Map(pairs.map((pair) => usOf(pairKey(...pair)))) }),
+    );
+  };
+  return (
+    <ModalDialog title={words.title} intro={words.intro} onClose={onClose}>
+      <form className="layouts-places" action={submit}>
+        {azs.map((zone) => (
+          <label key={zone.id}>
+            <span className="truncate">{zoneName(zone)}</span>
+            <select
+              className="field"
+              value={cityOf.get(zone.id)}
+              onChange={({ target }) => setCityOf(new Map(cityOf).set(zone.id, target.value))}
+            >
+              {[...azs.keys()]
+                .map((i) => String.fromCharCode(97 + i))
+                .map((id) => (
+                  <option key={id} value={id}>
+                    {nameOf(id.toUpperCase())}
+                  </option>
+                ))}
+            </select>
+          </label>
+        ))}
+        {pairs.map(([a, b]) => (
+          <label key={pairKey(a, b)}>
+            {words.roundTrip(a.toUpperCase(), b.toUpperCase())}
+            <input
+              className="field"
+              name={pairKey(a, b)}
+              type="number"
+              required
+              min={1}
+              max={LIMITS.roundTripUs / US_PER_MS}
+              step="any"
+              defaultValue={(given.roundTripsUs.get(pairKey(a, b)) ?? DEFAULT_CITY_ROUND_TRIP_US) / US_PER_MS}
+            />
+          </label>
+        ))}
+        <button type="submit" className="btn btn-ink">
+          {say.layouts.tryEveryFailure}
+        </button>
+      </form>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,144 @@
+import { useEffect, useRef, useState } from 'react';
+import { samePlain } from '../../base/same.ts';
+import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
+import { drawnRefs } from '../base/refs.ts';
+import { rectStyle } from '../stage/stage-button.tsx';
+import { useUi } from '../state/context.ts';
+
+/** The gap in pixels between a highlighted element and the ring around it. */
+const GAP_PX = 2;
+/** The line width of the highlight ring in pixels. Must match `lesson.css`. */
+const RING_PX = 5;
+/**
+ * Elements that the style sheet highlights without a ring: a curve along its shape, and a zone's or server's name because its neighbour is
+ * too close.
+ */
+const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
+
+/** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
+export function HighlightRings({ at }: { at: string | undefined }) {
+  const anchor = useRef<HTMLSpanElement>(null);
+  const refs = useUi(({ shown }) => (at === undefined ? [] : drawnRefs(at, shown)));
+  const [rings, setRings] = useState<readonly Rect[]>([]);
+  useEffect(() => {
+    const screen = anchor.current?.closest('main');
+    if (!screen) return undefined;
+    let pointed: Element[] = [];
+    let layout: number[] = [];
+    const point = (all: Element[]) => {
+      for (const each of pointed) each.removeAttribute('data-pointed');
+      for (const each of all) each.setAttribute('data-pointed', '');
+      pointed = all;
+      // Scroll the element into view only when the layout has changed, so that the reader can scroll away.
+      const before = layout;
+      layout = all[0] === undefined ? [] : layoutAround(all[0]);
+      if (all[0] !== undefined && !samePlain(layout, before)) reveal(all[0]);
+    };
+    const update = () => {
+      point(refs.flatMap((ref) => named(screen, ref)));
+      const next = pointed
+        .filter((each) => !each.matches(HIGHLIGHTED))
+        .map(visibleBoxOf)
+        .filter(({ h }) => h > 0)
+        .reduce(merged, []);
+      setRings((last) => (samePlain(last, next) ? last : next));
+    };
+    update();
+    // Update the rings on DOM changes, since pictures are loaded, measured and positioned after the sentence appears.
+    const changes = new MutationObserver(update);
+    changes.observe(screen, {
+      subtree: true,
+      childList: true,
+      attributeFilter: ['style', 'data-parts', 'x', 'y'],
+    });
+    const work = new AbortController();
+    for (const type of ['transitionend', 'scroll', 'resize'])
+      window.addEventListener(type, update, { capture: true, signal: work.signal });
+    return () => {
+      changes.disconnect();
+      work.abort();
+      point([]);
+    };
+  }, [refs]);
+  return (
+    <span ref={anchor} className="contents">
+      {rings.map((ring, index) => (
+        <i key={index} className="lesson-ring" style={rectStyle(ring)} />
+      ))}
+    </span>
+  );
+}
+
+/** Returns the visible elements that `ref` names. If two runs are side by side, it searches only the run with the broken rule. */
+function named(screen: Element, ref: string): Element[] {
+  const picture = screen.querySelector('[data-side=broken]') ?? screen;
+  return [...picture.querySelectorAll('[data-ref], [data-parts]')].filter(
+    (each) =>
+      each.getBoundingClientRect().width > 0 &&
+      (each.getAttribute('data-ref') === ref ||
+        each.getAttribute('data-parts')?.split(' ').includes(ref) === true),
+  );
+}
+
+/** Returns an element's ancestors that scroll vertically, innermost first. In a short window, the lesson's picture is among them. */
+function scrollersOf(element: Element | undefined): Element[] {
+  const parent = element?.parentElement;
+  if (!parent) return [];
+  const scrolls = parent.scrollHeight > parent.clientHeight && getComputedStyle(parent).overflowY === 'auto';
+  return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
+}
+
+/** Returns the measurements that scrolling does not change: the element's offset within its scrolling ancestors, and their heights. */
+function layoutAround(element: Element): number[] {
+  const scrollers = scrollersOf(element);
+  const y = scrollers.reduce((sum, { scrollTop }) => sum + scrollTop, boxOf(element).y);
+  return [
+    Math.round(y),
+    ...scrollers.flatMap(({ clientHeight, scrollHeight }) => [clientHeight, scrollHeight]),
+  ];
+}
+
+/**
+ * Scrolls an element into view within the lesson. `scrollIntoView` would also scroll the sentence away, and scroll the host page of an
+ * embed.
+ */
+function reveal(element: Element): void {
+  for (const scroller of scrollersOf(element).filter((each) => each.matches('main *'))) {
+    const { y, h } = inflateRect(boxOf(element), RING_PX);
+    const { top, bottom } = scroller.getBoundingClientRect();
+    scroller.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
+  }
+}
+
+/**
+ * Returns an element's box, clipped to its scrolling ancestors. Otherwise a ring around a hidden element would cover the buttons or the
+ * sentence.
+ */
+function visibleBoxOf(element: Element): Rect {
+  const box = boxOf(element);
+  const limits = [box, ...scrollersOf(element).map(boxOf)];
+  const top = Math.max(...limits.map(({ y }) => y));
+  return rect(box.x, top, box.w, Math.min(...limits.map(({ y, h }) => y + h)) - top);
+}
+
+function boxOf(element: Element): Rect {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return inflateRect(rect(x, y, width, height), GAP_PX);
+}
+
+/** Adds a box to the highlight rings, merging rings that would touch into one. */
+function merged(rings: readonly Rect[], box: Rect): Rect[] {
+  const near = rings.find((ring) => overlaps(inflateRect(ring, 2 * RING_PX), box));
+  if (near === undefined) return [...rings, box];
+  const [x, y] = [Math.min(near.x, box.x), Math.min(near.y, box.y)];
+  const both = rect(
+    x,
+    y,
+    Math.max(near.x + near.w, box.x + box.w) - x,
+    Math.max(near.y + near.h, box.y + box.h) - y,
+  );
+  return merged(
+    rings.filter((ring) => ring !== near),
+    both,
+  );
+}

@@ -1,0 +1,50 @@
+import type { Effect } from '../../model/outcome.ts';
+import { usesFirstPairOnly, PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
+import { readerClause } from '../../model/describe-outcome.ts';
+import { say, tell } from '../strings/index.ts';
+
+/** The most effects that one sentence lists. Effects are sorted most serious first, and a run with ten views has a lag for each. */
+const CLAUSES_MAX = 3;
+
+/** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */
+export function describeDifference(
+  effects: readonly Effect[],
+  who: 'variant' | 'edit',
+  isTooSoon = false,
+): string {
+  const words = say.difference;
+  if (effects.length === 0) return isTooSoon ? words.tooSoon : words.none;
+  const worse = effects.filter(({ a, b }) => b > a);
+  const better = effects.filter(({ a, b }) => b < a);
+  const isRepeated = !effects.some(usesFirstPairOnly);
+  const pairs = isRepeated && who === 'variant' ? PAIRS_TO_CONFIRM : null;
+  return worse.length === 0
+    ? words.verdict(words.who[who], false, pairs, listOf(better), null)
+    : words.verdict(words.who[who], true, pairs, listOf(worse), better.length === 0 ? null : listOf(better));
+}
+
+function listOf(effects: readonly Effect[]): string {
+  const words = say.difference;
+  const clauses = effects.slice(0, CLAUSES_MAX).map(clauseOf);
+  const left = effects.length - clauses.length;
+  return words.list(left > 0 ? [...clauses, words.more(left)] : clauses);
+}
+
+function clauseOf({ figure, subject, a, b, isUsual }: Effect): string {
+  const words = say.difference;
+  switch (figure) {
+    case 'lag':
+    case 'violation':
+    case 'viewsRestarted':
+      return words[figure](subject ?? '', b, a);
+    case 'latency':
+      return words[isUsual === true ? 'usualLatency' : 'latency'](b, a);
+    case 'withoutService':
+    case 'failedWrites':
+    case 'lost':
+    case 'crossZoneBytes':
+      return words[figure](b, a);
+    default:
+      return tell(readerClause({ figure, subject, a, b }));
+  }
+}

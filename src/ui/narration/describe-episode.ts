@@ -1,0 +1,469 @@
+import { must } from '../../base/assert.ts';
+import { samePlain } from '../../base/same.ts';
+import type { ActionKind } from '../../model/command.ts';
+import type { ExperimentState, CommandWriteProgress } from '../../model/experiment.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { MarkRow } from '../../model/series.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+import { voterCountOf } from '../base/lookup.ts';
+import { withZoneNames, zoneName } from '../base/zone-name.ts';
+import { say, tell } from '../strings/index.ts';
+import { effectCauseTexts } from './cost-causes.ts';
+import { heldBackViewsText, viewRestartsText } from './design-effects.ts';
+import { nodeNumberOf } from './design-verbs/views.ts';
+import type { DecidedExperiment } from './effect.ts';
+import {
+  effectText,
+  isDecided,
+  isEffectOutdated,
+  isEffectOnView,
+  isWorse,
+  withoutCommandsText,
+  troubleTopicsOf,
+} from './effect.ts';
+import { groupByClick, clickCountOf } from './episode.ts';
+import type { Episode } from './episode.ts';
+import { hasHappened } from './evidence.ts';
+import type { Evidence, Step } from './evidence.ts';
+import { processLink } from './names.ts';
+import { highlightsOf } from './highlights.ts';
+import type { Highlights } from './highlights.ts';
+import { markNames } from './markup.ts';
+import { messageRecoveryText } from './message-steps.ts';
+import { narrationOf } from './narration.ts';
+import { electionOf, regionsLedBy } from './outage-steps.ts';
+import { operatorCancellation } from './region-steps.ts';
+import {
+  isCatchingUp,
+  lastingTroubleText,
+  overdueTroubleText,
+  presentTroubleText,
+  disasterRecoveryText,
+} from './situation.ts';
+import { letsPdBalance, addedStoreText } from './spare-store.ts';
+import { troubleOf, withReadsTrouble } from './trouble.ts';
+import type { TroubleTopic } from './trouble.ts';
+import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
+import { describeCause } from '../base/cause-text.ts';
+import { spanMovedOnText } from './span-steps.ts';
+import { blockingCauseOf } from './repairs.ts';
+import { slowedTestWrite } from './write-steps.ts';
+
+/** The actions that are narrated as part of a disaster, and get no sentence of their own after one. */
+const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
+/** A sentence lists at most this many actions. */
+const ACTIONS_MAX = 3;
+/** A sentence about a cost with no known cause lists up to this many actions, since any of them may be the cause. */
+const SUSPECTS_MAX = 6;
+
+/** The topics that a sentence about the present trouble covers. Only a violated guarantee needs a second sentence. */
+const PRESENT: readonly TroubleTopic[] = ['service', 'delivery', 'data'];
+
+/** For this long after an election is won, no other wait is reported. */
+const VOTE_US = 700_000;
+
+export interface Sentence {
+  /** The time from which this sentence applies, as far as that is known. */
+  readonly at: SimTime;
+  /** The sentence's text, with the markup of `markup.ts`. */
+  readonly words: string;
+}
+
+interface Draft extends Sentence {
+  /** The kinds of trouble that the draft sentence already reports. */
+  readonly tells: readonly TroubleTopic[];
+  /** True if the sentence is about an election, which is what the writes wait for. */
+  readonly isElection?: boolean;
+  /** True if the sentence reports no cost to which earlier clicks may have contributed. */
+  readonly isOfLastClick?: boolean;
+}
+
+export interface EpisodeDescription extends Sentence {
+  /** The first half of the sentence: what was done. */
+  readonly opening: string;
+  /** Like `opening`, for the episode's last click alone. */
+  readonly lastOpening: string;
+  readonly steps: readonly Step[];
+  readonly highlights: Highlights;
+  readonly isClosed: boolean;
+}
+
+export interface EpisodeContext {
+  readonly frame: Frame;
+  readonly now: SimTime;
+  readonly marks: readonly MarkRow[];
+  readonly design: DesignId | null;
+  readonly ownWrite?: CommandWriteProgress | null | undefined;
+}
+
+/** Returns one sentence about an episode: what was done, then what is happening or, once the experiment has closed, what the episode caused. */
+export function describeEpisode(
+  episode: Episode,
+  experiment: ExperimentState | null,
+  moment: EpisodeContext,
+): EpisodeDescription {
+  const told = episode.commands.map((command, i) => {
+    const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
+    const targets = targetsOf(command, episode);
+    return tellCommand(command, mark, {
+      ...moment,
+      at: command.at,
+      isMine: episode.isMine,
+      targets,
+      experiment,
+    });
+  });
+  const last = must(told.at(-1), 'a command of an episode');
+  const closedAt = experiment?.closedAt ?? Infinity;
+  // The experiment's values are final only once they were requested at or after its closing time.
+  const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
+  // While the cluster is stuck until somebody acts, no expected step is shown. A disaster recovery needs only the downstream cluster.
+  const isBlocked =
+    last.command.do === 'recover'
+      ? moment.frame.processes.some(
+          ({ cluster, kind, health }) =>
+            cluster === 'recovery' && (kind === 'store' || kind === 'pd') && health !== 'up',
+        )
+      : blockingCauseOf(moment.frame) !== null;
+  const isCancelled = operatorCancellation(last.evidence) !== undefined;
+  const opening = openingOf(episode, told);
+  const news = newsOf(told, last);
+  const lastOpening = openingOf(
+    episode,
+    told.filter(({ command }) => command.at === episode.lastAt),
+  );
+  const lead = joined(opening, news);
+  const draft = sentenceOf(episode, told, lead, moment, isClosed);
+  const words = withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed);
+  // The last click alone must not be blamed for a cost, so earlier ones are named until it is known that there is none.
+  const isAlone = draft.isOfLastClick === true && words === draft.words;
+  return {
+    at: draft.at,
+    words: isAlone ? lastOpening + words.slice(opening.length) : words,
+    opening,
+    lastOpening,
+    steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
+    highlights: Object.assign({}, ...told.map(({ command, evidence }) => highlightsOf(command, evidence))),
+    isClosed,
+  };
+}
+
+function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): string[] | null {
+  const clicks = groupByClick(commands, (each) => each);
+  if (!isMine || clicks.length === 1) return null;
+  return (clicks.find((click) => click.includes(command)) ?? []).flatMap((each) => [
+    ...('process' in each ? [each.process] : []),
+    ...(each.do === 'failActor' ? [each.view] : []),
+  ]);
+}
+
+/** Describes what has become of the span, message, store or transaction that was acted on, apart from any cost. */
+function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
+  const done = told.filter(({ refusal }) => refusal === null);
+  return (
+    spanMovedOnText(command, evidence) ??
+    messageRecoveryText(evidence) ??
+    addedStoreText(
+      done.map((each) => each.command),
+      evidence.frame,
+    ) ??
+    txnProgressText(done)
+  );
+}
+
+/**
+ * Returns the sentence with any ongoing trouble, whatever was done since the trouble began. The trouble follows `lead`, unless the draft
+ * already reports it.
+ */
+function withTrouble(
+  { words, tells, isElection = false }: Draft,
+  lead: string,
+  frame: Frame,
+  command: ScenarioCommand,
+  isClosed: boolean,
+): string {
+  const { outcome } = frame;
+  // A lag peaks just before the changefeed catches up, too briefly to be read. The closing sentence reports the peak.
+  const delivery = outcome.delivery.filter((each) => isClosed || !isCatchingUp(each));
+  const trouble = troubleOf({ ...outcome, delivery });
+  const waiting =
+    tells === PRESENT || trouble?.topic === 'promise' ? null : presentTroubleText(frame, command);
+  if (waiting !== null && !isElection) return joined(lead, waiting);
+  const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
+  return withReadsTrouble(isTold ? words : joined(lead, trouble.words), outcome);
+}
+
+function joined(first: string, second: string): string {
+  return [first, second].filter((part) => part !== '').join(say.story.space);
+}
+
+type ToldCommand = ReturnType<typeof tellCommand>;
+
+function tellCommand(
+  command: ScenarioCommand,
+  mark: MarkRow | undefined,
+  known: Omit<Evidence, 'words' | 'healed'>,
+) {
+  const says = mark?.says ?? '';
+  const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
+  const words = withZoneNames(tell(healed ?? says), known.frame);
+  const evidence = { ...known, words, healed };
+  if (mark?.kind !== 'refused')
+    return { command, evidence, refusal: null, ...narrationOf(command, evidence) };
+  return { command, evidence, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
+}
+
+/**
+ * Returns the first half of an episode's sentence: what was done. `cost` is given if a cost is reported next, and says whether its cause is
+ * known.
+ */
+function openingOf(
+  { isMine }: Episode,
+  told: readonly ToldCommand[],
+  cost?: 'explained' | 'unexplained',
+): string {
+  const done = told.filter(({ refusal }) => refusal === null);
+  const [only] = done.length === 1 ? done : [];
+  if (only !== undefined && !isMine) {
+    const { command } = only;
+    if (command.do === 'kill') return say.story.hasDied(processLink(command.process));
+    if (command.do === 'restart') return say.story.isBack(processLink(command.process));
+  }
+  const openings = groupByClick(done, ({ command }) => command).flatMap((click) =>
+    letsPdBalance(click.map(({ command }) => command))
+      ? say.balance.did
+      : (inEveryCluster(click) ?? describeAsOneTxn(click) ?? click.map(({ opening }) => opening)),
+  );
+  const last = openings.at(-1);
+  if (last === undefined) return '';
+  const { did, actions } = say.story;
+  const distinct = openings.filter((each, i) => openings.lastIndexOf(each) === i);
+  if (cost !== undefined && distinct.length <= (cost === 'explained' ? ACTIONS_MAX : SUSPECTS_MAX))
+    return did(isMine, distinct);
+  if (cost === 'unexplained') return did(isMine, [actions.some(openings.length)]);
+  const isLong = openings.length > ACTIONS_MAX;
+  if (!isMine) return did(false, isLong ? [actions.several(openings.length, last)] : openings);
+  return did(true, isLong || distinct.length < openings.length ? [actions.afterOthers(last)] : openings);
+}
+
+/** Describes a click that killed or restarted the same compute node in all streaming clusters; null for any other click. */
+function inEveryCluster(done: readonly ToldCommand[]): string | null {
+  const signals = done.map(({ command }) =>
+    command.do === 'kill' || command.do === 'restart'
+      ? { did: command.do, node: nodeNumberOf(command.process) }
+      : null,
+  );
+  const [signal] = signals;
+  if (signal?.node === undefined || done.length < 2 || done.length !== done[0]?.evidence.frame.streams.length)
+    return null;
+  if (!signals.every((each) => samePlain(each, signal))) return null;
+  const { actions } = say.story;
+  return actions[signal.did === 'kill' ? 'killed' : 'restarted'](
+    actions.nodeEverywhere(signal.node, done.length),
+  );
+}
+
+function sentenceOf(
+  episode: Episode,
+  told: readonly ToldCommand[],
+  opening: string,
+  { frame, now, marks }: EpisodeContext,
+  isClosed: boolean,
+): Draft {
+  const last = must(told.at(-1), 'a command of an episode');
+  const { evidence, reply } = last;
+  const then = (at: SimTime, words: string, tells: readonly TroubleTopic[] = []): Draft => ({
+    at,
+    words: joined(opening, words),
+    tells,
+  });
+
+  // A violation stays in the sentence while the script goes on. A later click of the user gets its own answer.
+  const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
+  if (broken !== undefined) {
+    const words = say.story.broken(tell(broken.says));
+    const tells = ['promise', ...PRESENT] as const;
+    return episode.isMine ? then(broken.at, words, tells) : { at: broken.at, words, tells };
+  }
+  if (last.refusal !== null) return then(evidence.at, say.story.refused(last.refusal));
+  const recovery = recoveryOf(told, frame);
+  const isFailure = hasHappened(reply, evidence) && last.command.do !== 'restore';
+  if (recovery !== null && isOfDisaster(episode) && !isFailure)
+    return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
+  const cancelled = operatorCancellation(evidence);
+  if (hasHappened(cancelled, evidence))
+    return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
+  const lasting = recovery === null ? lastingTroubleText(frame, last.command) : null;
+  const closed = isClosed && isDecided(evidence.experiment) ? evidence.experiment : null;
+  if (hasHappened(reply, evidence) && !isCostly(closed, frame))
+    return { ...then(reply.at, reply.words), isOfLastClick: isClosed };
+  if (closed !== null) {
+    const waiting = recovery === null ? stillWaiting(closed, frame, last.command) : null;
+    const at = closed.closedAt ?? now;
+    if (waiting !== null)
+      return then(at, joined(waiting, withoutCommandsText(closed, frame, episode.isMine)), PRESENT);
+    const words = closingSentence(episode, told, opening, closed, frame);
+    return { at, words, tells: troubleTopicsOf(closed), isOfLastClick: !hasCost(closed) };
+  }
+  if (lasting !== null) return then(evidence.at, lasting, PRESENT);
+  const draft = meanwhile(last, recovery !== null);
+  return { ...draft, words: joined(opening, draft.words) };
+}
+
+/**
+ * Returns the sentence for a closed experiment. If several clicks had a cost, it names the causes or, if those are unknown, all of the
+ * clicks.
+ */
+function closingSentence(
+  episode: Episode,
+  told: readonly ToldCommand[],
+  opening: string,
+  closed: DecidedExperiment,
+  frame: Frame,
+): string {
+  if (clickCountOf(episode) === 1 || !hasCost(closed)) return joined(opening, closingWords(told, closed));
+  const last = must(told.at(-1), 'a command of an episode');
+  const causes = effectCauseTexts(closed, frame);
+  const all = joined(
+    openingOf(episode, told, causes.length === 0 ? 'unexplained' : 'explained'),
+    newsOf(told, last),
+  );
+  // Leave out the causes of ongoing waits, which the next sentence names.
+  const next = presentTroubleText(frame, last.command) ?? '';
+  const over = causes.filter((cause) => !next.includes(markNames(cause)));
+  const why = over.length === 0 ? '' : markNames(say.story.effects.because(over));
+  return joined(joined(all, closingWords(told, closed)), why);
+}
+
+/** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
+function newViolation(marks: readonly MarkRow[], from: SimTime, now: SimTime): MarkRow | undefined {
+  const violations = marks.filter(({ kind, at }) => kind === 'violation' && at <= now);
+  const known = new Set(violations.filter(({ at }) => at < from).map(({ says }) => says[0]));
+  return violations.find(({ says }) => !known.has(says[0]));
+}
+
+/** Describes a wait that continues after the experiment has closed, and would make its values out of date at once; else null. */
+function stillWaiting(closed: DecidedExperiment, frame: Frame, command: ScenarioCommand): string | null {
+  return isEffectOutdated(closed, frame)
+    ? overdueTroubleText(frame, command)
+    : heldBackViewsText(command, frame);
+}
+
+function obstacleOf({ spec }: Episode, frame: Frame): string | null {
+  const cause =
+    frame.outcome.notCarriedOut.find(({ command }) => command === spec.commands.at(-1))?.cause ?? null;
+  return cause && describeCause(cause.says, frame);
+}
+
+/** True if the experiment found an effect or a retry, or was cut short. A slowed test write does not count. */
+function hasCost({ effects, pair, isCutShort }: DecidedExperiment): boolean {
+  return effects.length + pair.retries.length > 0 || isCutShort;
+}
+
+function isCostly(closed: DecidedExperiment | null, frame: Frame): boolean {
+  return (closed?.effects ?? []).some(
+    (each) =>
+      isWorse(each) &&
+      (each.figure === 'withoutService' || each.figure === 'viewsRestarted' || isEffectOnView(frame, each)),
+  );
+}
+
+/**
+ * Describes the disaster or its recovery. The commands are consulted too, because the frame has a disaster's values and the recovery method
+ * only from its next sample on.
+ */
+function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
+  const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
+  const words = say.story.recovery;
+  const { command, refusal, reply, evidence } = must(told.at(-1), 'a command of an episode');
+  const hasBegun = command.do === 'recover' && refusal === null && !hasHappened(reply, evidence);
+  if (hasBegun && frame.recovery?.way === null) return words.recovering(words.ways[command.way]);
+  return disasterRecoveryText(frame) ?? (hasStruck ? words.struck : null);
+}
+
+function isOfDisaster({ isMine, commands }: Episode): boolean {
+  return (
+    !isMine || commands.some((command) => OF_A_DISASTER.has(command.do)) || commands.at(-1)?.do === 'heal'
+  );
+}
+
+/** What the commands caused, once their experiment has closed. */
+function closingWords(told: readonly ToldCommand[], experiment: DecidedExperiment): string {
+  const last = must(told.at(-1), 'a command of an episode');
+  const { at, frame, now, isMine, design } = last.evidence;
+  if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
+    return say.story.unfinished((experiment.closedAt ?? now) - at);
+  const alone = told.length === 1;
+  const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
+  const tested = alone || !hasCost(experiment) ? testWriteResult(last) : undefined;
+  const effects = effectText(experiment, frame, {
+    tookUs,
+    isMine,
+    design,
+    clientZone: alone && tested === undefined ? clientZoneOf(last) : null,
+  });
+  return joined(tested?.words ?? '', effects);
+}
+
+function testWriteResult({ command, evidence }: ToldCommand): Sentence | undefined {
+  const write = slowedTestWrite(evidence);
+  if (write === undefined) return undefined;
+  // The sentence about a moved leader has no room for the retry, which the table counts.
+  const tellsRetry = write.isRetried && command.do !== 'transferLeader';
+  return { at: write.at, words: say.story.effects.testWrite(tellsRetry, write.withUs, write.usualUs) };
+}
+
+/** Describes what is happening while the experiment is still open. */
+function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
+  const { command, evidence } = last;
+  const { frame, now } = evidence;
+  const election = 'region' in command || 'message' in command ? null : electionOf(evidence);
+  // The Region may have been merged away since.
+  const voters = election && voterCountOf(frame, election.won.region);
+  // An election belongs to this command only if it is among the steps, which leave out elections with another cause.
+  const isOwn = election !== null && last.steps.some(({ at }) => at === election.won.at);
+  if (isOwn && election.from <= now && typeof voters === 'number') {
+    const { region, store, at } = election.won;
+    return {
+      at: election.from,
+      words: say.story.vote(store, region, Math.floor(voters / 2) + 1, voters, at <= now),
+      tells: ['service'],
+      isElection:
+        now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
+    };
+  }
+  const trouble = isRecovering ? null : presentTroubleText(frame, command);
+  const news = ledNothing(last) ?? viewRestartsText(command, evidence.experiment?.pair, frame);
+  if (trouble !== null) return { at: evidence.at, words: trouble, tells: PRESENT };
+  if (news !== null) return { at: evidence.at, words: news, tells: [] };
+  return { at: evidence.at, words: '', ...testWriteResult(last), tells: [] };
+}
+
+function recoveredAt({ recovery }: Frame): SimTime {
+  return Math.ceil(((recovery?.disasterAtMs ?? 0) + (recovery?.rtoMs ?? 0)) * 1_000);
+}
+
+function ledNothing({ command, evidence }: ToldCommand): string | null {
+  if (command.do !== 'kill' || (evidence.experiment?.before ?? null) === null) return null;
+  const isStore = evidence.frame.stores.some(
+    ({ process, cluster }) => process === command.process && cluster === 'upstream',
+  );
+  return isStore && regionsLedBy([command.process], evidence).length === 0 ? say.story.ledNothing : null;
+}
+
+/**
+ * Returns the name of the client's zone if a transfer moved the leader into or out of it; else null. A leader in that zone saves a
+ * cross-zone hop each way, which explains a change of latency.
+ */
+function clientZoneOf({ command, evidence }: ToldCommand): string | null {
+  const { transfer } = highlightsOf(command, evidence);
+  const { processes, stores, azs: zones } = evidence.frame;
+  const az = processes.find(({ kind }) => kind === 'client')?.az;
+  const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);
+  const zone = zones.find(({ id }) => id === az);
+  if (transfer === undefined || zone === undefined || isThere(transfer.from) === isThere(transfer.to))
+    return null;
+  return say.story.inSentence(zoneName(zone));
+}

@@ -1,0 +1,135 @@
+import { samePlain } from '../../base/same.ts';
+import { faultEndsOf } from '../../hunt/healing.ts';
+import { blocksUntilAction, needsAction, waitsOf } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { Action } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
+import { blocksRequests } from '../../model/operator-priority.ts';
+import type { NotCarriedOut } from '../../model/outcome.ts';
+import { inverseAction } from '../../scenario/actions/inverse.ts';
+import { isAddedTo, type OriginalScenario } from '../../scenario/document/commands.ts';
+import { describeCause } from '../base/cause-text.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import { say } from '../strings/index.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { txnEndActions } from '../offers/txn-offers.ts';
+import { pendingViewMove, viewVerbs } from './design-verbs/views.ts';
+
+/** A button that ends a wait. */
+export interface RepairButton {
+  readonly action: Action;
+  /** The same action for the other streaming clusters. */
+  readonly also?: readonly Action[];
+  readonly words: string;
+}
+
+/**
+ * Returns the buttons that repair a root cause; none if the wait ends by itself. If several processes are stopped, bringing back any one is
+ * enough.
+ */
+export function repairsForCause(cause: Cause | null): RepairButton[] {
+  if (cause === null) return [];
+  const {
+    end,
+    fault,
+    who: [process],
+  } = cause;
+  if ((end === 'restart' || end === 'resume') && process !== undefined)
+    return [{ action: { do: end, process }, words: say.offers[end](say.story.process(process)) }];
+  if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return txnEndActions(cause.says[1]);
+  return needsAction(cause) && fault !== null
+    ? [{ action: { do: 'heal', id: fault }, words: say.story.waysOut.heal }]
+    : [];
+}
+
+/** Returns buttons that repair what the script has left broken, and resume any stopped changefeed. Empty until the user has acted. */
+export function repairsLeft(
+  frame: Frame,
+  commands: readonly ScenarioCommand[],
+  original: OriginalScenario | null,
+) {
+  const mine = commands.filter(isAddedTo(original));
+  if (mine.length === 0) return [];
+  const ends = faultEndsOf(commands);
+  const due = commands.filter((each, i) => !mine.includes(each) && ends[i] === undefined).map(inverseAction);
+  const ways = new Map<string, RepairButton>();
+  const offer = (action: Action, words: string, isDue = due.some((each) => samePlain(each, action))) => {
+    if (isDue) ways.set(words, { action, words });
+  };
+  const words = say.offers;
+  for (const { id, az, health } of frame.processes.filter((row) => row.health !== 'up' && !row.isGone)) {
+    const signal = health === 'down' ? 'restart' : 'resume';
+    offer({ do: signal, process: id }, words[signal](say.story.process(id)));
+    if (health === 'down') offer({ do: 'restartAz', az }, words.restartAz(zoneInSentence(frame, az)));
+  }
+  const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
+  for (const { id, says } of frame.faults)
+    if (!says.some(isGone)) offer({ do: 'heal', id }, words.heal(describeCause(says, frame)));
+  for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
+    if (state === 'stopped' || state === 'failed')
+      offer({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);
+  for (const { id } of frame.stores) offer({ do: 'evictLeader', store: id, state: 'off' }, words.letLead(id));
+  const [slow] = viewVerbs({ frame, selection: null });
+  const slowedByMe = mine.flatMap((each) => (each.do === 'slowView' ? each.view : []));
+  if (slow?.name === 'restore-speed' && slow.action !== null)
+    offer(slow.action, say.story.waysOut.speedUp(slow.target), !slowedByMe.includes(slow.target));
+  return [...ways.values()];
+}
+
+/** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
+export function repairsForCommand(
+  { cause, command }: NotCarriedOut,
+  commands: readonly Action[],
+  { pd, pdCause }: Frame,
+): RepairButton[] {
+  const action = commands[command ?? -1];
+  const region = action !== undefined && 'region' in action ? action.region : 0;
+  const hasOperator =
+    pdCause === null && pd.some(({ operators }) => operators.some((each) => blocksRequests(each, region)));
+  const cancel: RepairButton = { action: { do: 'removeOperator', region }, words: say.story.waysOut.cancel };
+  return [...repairsForCause(cause), ...(hasOperator ? [cancel] : [])];
+}
+
+/** Returns the cause of a wait for an idle transaction that the script will not end; null if there is none. */
+export function idleTxnCauseOf({ outcome, at }: Frame, commands: readonly ScenarioCommand[]): Cause | null {
+  const willEnd = (txn: unknown) =>
+    commands.some(
+      (each) => (each.do === 'txnCommit' || each.do === 'txnRollback') && each.txn === txn && each.at >= at,
+    );
+  return (
+    waitsOf(outcome).find(({ cause }) => cause.end === 'commit' && !willEnd(cause.says[1]))?.cause ?? null
+  );
+}
+
+/** What keeps the cluster from working until somebody acts; null if nothing does. */
+export function blockingCauseOf({ pdCause, outcome }: Frame): Cause | null {
+  return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(blocksUntilAction) ?? null;
+}
+
+/**
+ * Returns the unresponsive compute node that the meta node is about to drop, with a button that drops it now in every streaming cluster.
+ * Null if no view waits for that, or the script restarts the node.
+ */
+export function unresponsiveNodeOf(
+  { streams, at }: Frame,
+  commands: readonly ScenarioCommand[],
+): { node: string; way: RepairButton } | null {
+  const all = streams.flatMap(({ views }) => views.flatMap((view) => pendingViewMove(view) ?? []));
+  const [first] = all;
+  if (first === undefined) return null;
+  const { node, process } = first;
+  if (
+    commands.some(
+      (each) => (each.do === 'restart' || each.do === 'resume') && each.process === process && each.at > at,
+    )
+  )
+    return null;
+  const twins = new Set(
+    all.flatMap((each) => (each.node === node && each.process !== process ? each.process : [])),
+  );
+  const unregister = (id: string): Action => ({ do: 'unregisterNode', process: id });
+  return {
+    node,
+    way: { action: unregister(process), also: [...twins].map(unregister), words: say.streams.moveNow },
+  };
+}

@@ -1,0 +1,229 @@
+import type { StoreId } from '../../model/ids.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
+import type { ReadRow } from '../../model/read-rows.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Point } from '../base/geometry.ts';
+import { regionsById, storesById } from '../base/lookup.ts';
+import { drawDot, shortened, stroke, tracePath, widthOf, drawText } from '../base/pen.ts';
+import type { Stroke } from '../base/pen.ts';
+import { cellExtentOf } from '../stage/key-axis.ts';
+import type { StoreLine } from '../stage/layout.ts';
+import type { PaintContext } from '../stage/scene.ts';
+import { bytes } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { ageOf } from '../tide/paint-tide.ts';
+import { layoutReaders } from './layout-readers.ts';
+import type { PlacedReader } from './layout-readers.ts';
+import { readersAt } from './readers.ts';
+import { readToDraw, describeReadTrouble } from './read-path.ts';
+
+const DASHES = [4, 3];
+/** A response of at least this many bytes is drawn as a wide arrow. */
+const LARGE_BYTES = 4_000;
+
+/**
+ * Paints the path of one read per reader: the request as a thin arrow, a read index dashed, and the response as a wide arrow, magenta if it
+ * crosses zones and is billed.
+ */
+export function paintReadPaths(context: PaintContext): void {
+  const { frame, state, axis, now } = context;
+  for (const placed of layoutReaders(readersAt(frame, state.journal, now), context)) {
+    const { pill, reader } = placed;
+    const nearby = axis.columns.findLast(({ x }) => x <= pill.x + pill.w * 0.75)?.regions ?? [];
+    const read = readToDraw(reader, nearby, now, state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
+    if (read !== undefined) new WayPainter(context, placed, read).paint();
+  }
+}
+
+/** Paints one read's path on three parallel tracks: 0 for the response, 1 for the request, and 2 for an attempt that was refused. */
+class WayPainter {
+  private readonly colour: string;
+  /** The distance between two parallel tracks of a read's path, in pixels. */
+  private readonly pitch: number;
+  /** The x of track 0 at the reader's pill, and in `cellX` at the Region's cells. Both are right of the middle, where cells have no text. */
+  private readonly pillX: number;
+  private readonly cellX: number;
+
+  constructor(
+    private readonly context: PaintContext,
+    private readonly placed: PlacedReader,
+    private readonly read: ReadRow,
+  ) {
+    const { pill, reader } = placed;
+    const column = context.axis.columnOf(read.region);
+    const cells = column === undefined || read.store === 0 ? pill : cellExtentOf(column);
+    this.colour = context.colours[reader.colour];
+    this.pitch = clamp(Math.min(pill.w, cells.w) / 11, 5, 22);
+    const inset = 2.2 * this.pitch;
+    const within = (x: number, box: { x: number; w: number }) =>
+      clamp(x, box.x + Math.min(inset + this.pitch, box.w / 2), box.x + box.w - Math.min(inset, box.w / 2));
+    this.cellX = within(pill.x + pill.w, cells);
+    this.pillX = within(this.cellX, pill);
+    this.cellX = within(this.pillX, cells);
+  }
+
+  paint(): void {
+    const { read, context } = this;
+    const words = say.reads.way;
+    const wasRefused = read.refusedBy !== 0 && (read.refusedBy !== read.store || read.until === null);
+    if (wasRefused) this.refusal(read.refusedBy);
+    if (read.until === null || read.trouble !== null) {
+      if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
+      this.label(
+        describeReadTrouble(read, this.placed.reader.id, context.frame),
+        wasRefused ? 2 : 1,
+        context.colours.bad,
+      );
+      return;
+    }
+    const [request, value] = [this.between(read.store, 1), this.between(read.store, 0)];
+    if (request === null || value === null) return;
+    arrow(context, request[0], request[1], { colour: this.colour });
+    this.pipe(value[1], value[0]);
+    if (read.way === 'follower') this.readIndex();
+    const safeTs =
+      context.frame.reads?.replicas.find((row) => row.region === read.region && row.store === read.store)
+        ?.ts ?? TS_ZERO;
+    if (wasRefused) this.label(words.notReady, 2, context.colours.bad);
+    else if (read.way === 'stale' && safeTs !== TS_ZERO)
+      this.label(words.safeUpTo(ageOf(safeTs, context)), 1, this.colour);
+    else this.label(words.get, 1, this.colour);
+  }
+
+  private lineOf(store: StoreId): StoreLine | undefined {
+    return this.context.layout.bands
+      .flatMap(({ lines }) => lines)
+      .find(({ stores }) => stores.some(({ id }) => id === store));
+  }
+
+  private isAway(store: StoreId): boolean {
+    return storesById(this.context.frame.stores).get(store)?.az !== this.placed.reader.az;
+  }
+
+  /** Returns the ends of a track from the reader's pill to a store's cell, edge to edge; null if the store has no row. */
+  private between(store: StoreId, track: number): readonly [Point, Point] | null {
+    const line = this.lineOf(store);
+    if (line === undefined) return null;
+    const { pill } = this.placed;
+    const isUp = line.cellY < pill.y;
+    return [
+      { x: this.pillX - track * this.pitch, y: isUp ? pill.y : pill.y + pill.h },
+      { x: this.cellX - track * this.pitch, y: isUp ? line.cellY + line.cellH : line.cellY },
+    ];
+  }
+
+  private refusal(store: StoreId): void {
+    const ends = this.between(store, 2);
+    if (ends === null) return;
+    stroke(this.context, ends, { colour: this.colour, width: 1.4 });
+    cross(this.context, ends[1]);
+  }
+
+  /**
+   * Paints a request without an answer. It ends at the zone's edge if it must leave a zone that is cut off, or if it goes to PD, which has
+   * no row here.
+   */
+  private unanswered(): void {
+    const { context, placed, read } = this;
+    const style = { colour: this.colour, dashes: DASHES };
+    const from = { x: this.pillX - this.pitch, y: placed.pill.y };
+    const ends = this.between(read.store, 1) ?? [from, { ...from, y: placed.zone.y }];
+    const isCut =
+      zoneCutFault(context.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
+    if (!isCut) return arrow(context, ends[0], ends[1], style);
+    const edge = { x: ends[0].x, y: ends[1].y < ends[0].y ? placed.zone.y : placed.zone.y + placed.zone.h };
+    stroke(context, [ends[0], edge], { ...style, width: 1.4 });
+    cross(context, edge);
+  }
+
+  private readIndex(): void {
+    const { context, read, colour, cellX, pitch } = this;
+    const own = this.lineOf(read.store);
+    const leader = this.lineOf(regionsById(context.frame.regions).get(read.region)?.leader ?? 0);
+    if (own === undefined || leader === undefined || own === leader) return;
+    const isUp = leader.cellY < own.cellY;
+    const [near, far] = isUp
+      ? [own.cellY, leader.cellY + leader.cellH]
+      : [own.cellY + own.cellH, leader.cellY];
+    const style = { colour, dashes: DASHES };
+    arrow(context, { x: cellX - pitch, y: near }, { x: cellX - pitch, y: far }, style);
+    arrow(context, { x: cellX, y: far }, { x: cellX, y: near }, style);
+    const room = own.h - own.cellH;
+    if (room >= 15)
+      this.label(say.reads.way.readIndex, 1, colour, {
+        x: cellX,
+        y: near + ((isUp ? -1 : 1) * Math.min(room, 36)) / 2,
+      });
+  }
+
+  private pipe(from: Point, to: Point): void {
+    const { context, read, pitch, placed } = this;
+    const { ctx, colours, state, now } = context;
+    const isPaid = this.isAway(read.store);
+    const colour = isPaid ? colours.accent : colours.shallow;
+    const width = pitch * (read.bytes >= LARGE_BYTES ? 0.62 : 0.34);
+    const length = Math.hypot(to.x - from.x, to.y - from.y);
+    const along = (px: number, aside = 0): Point => ({
+      x: from.x + ((to.x - from.x) * px - (to.y - from.y) * aside) / length,
+      y: from.y + ((to.y - from.y) * px + (to.x - from.x) * aside) / length,
+    });
+    const neck = length - 0.5 * width - 5;
+    stroke(context, [from, along(neck + 1)], { colour, width });
+    tracePath(context, [to, along(neck, 0.5 * width + 4), along(neck, -0.5 * width - 4)]);
+    ctx.fillStyle = colour;
+    ctx.fill();
+    const drift = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
+    if (width >= 6) for (let px = drift; px < neck; px += 12) drawDot(context, along(px), 1.4, colours.panel);
+    const lettering = { colour: colours.accent, weight: 600, size: 12.5 };
+    const x = this.pillX + 0.5 * width + 5;
+    const size = bytes(read.bytes);
+    if (
+      isPaid &&
+      read.bytes >= LARGE_BYTES &&
+      x + widthOf(context, size, lettering) < placed.slot.x + placed.slot.w + 14
+    )
+      drawText(context, size, x, placed.wordsY - 4, lettering);
+  }
+
+  /** Writes a label left of a track, shortened or omitted to fit the reader's share of the axis. */
+  private label(
+    words: string,
+    track: number,
+    colour: string,
+    at = { x: this.pillX, y: this.placed.wordsY },
+  ): void {
+    const { context, placed } = this;
+    const lettering = { colour, weight: 600, size: 12.5, align: 'right' } as const;
+    const x = at.x - track * this.pitch - 8;
+    const room = x - placed.slot.x;
+    const isWhole = widthOf(context, words, lettering) <= room;
+    if (isWhole || room > 100)
+      drawText(context, isWhole ? words : shortened(context, words, room, lettering), x, at.y, lettering);
+  }
+}
+
+function arrow(context: PaintContext, from: Point, to: Point, style: Stroke): void {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const barb = (turn: number) => ({
+    x: to.x - 8 * Math.cos(angle + turn),
+    y: to.y - 8 * Math.sin(angle + turn),
+  });
+  stroke(context, [from, to], { ...style, width: 1.4 });
+  stroke(context, [barb(0.5), to, barb(-0.5)], { colour: style.colour, width: 1.4 });
+}
+
+function cross(context: PaintContext, at: Point): void {
+  const { bad: colour, panel } = context.colours;
+  drawDot(context, at, 8, panel, colour);
+  for (const side of [-3.5, 3.5])
+    stroke(
+      context,
+      [
+        { x: at.x - 3.5, y: at.y - side },
+        { x: at.x + 3.5, y: at.y + side },
+      ],
+      { colour, width: 2 },
+    );
+}

@@ -1,0 +1,53 @@
+import { useEffect, useRef, useState } from 'react';
+import { VERSION } from '../../model/release.ts';
+import { copyText } from '../base/clipboard.ts';
+import { saveFile } from '../base/file.ts';
+import { usePage } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { planDemo } from './demo-plan.ts';
+import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
+import { ShareSection } from './share-section.tsx';
+
+const COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
+const SOURCE = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
+
+/** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
+export function DemoScriptSection() {
+  const { controller, engine, store, crashed } = usePage();
+  const [script, setScript] = useState('');
+  const buttons = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    controller.retelling
+      .then(async () => setScript(writeDemoScript(await planDemo(engine, store.getState()))))
+      .catch(crashed);
+  }, [controller, engine, store, crashed]);
+  useEffect(() => {
+    if (store.getState().dialog === 'demo')
+      buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, [store]);
+  const words = say.sharing;
+  const copy = async () => {
+    if (await copyText(script)) controller.toast('info', words.scriptCopied(SCRIPT_FILE));
+    else controller.toast('problem', words.clipboard);
+  };
+  return (
+    <ShareSection title={words.demo} words={words.demoWords}>
+      <textarea readOnly wrap="off" value={script} rows={7} aria-label={words.demo} className={SOURCE} />
+      <div ref={buttons} className="mt-1 mb-2 flex flex-wrap gap-2">
+        <button type="button" className="btn" disabled={script === ''} onClick={() => void copy()}>
+          {words.copyScript}
+        </button>
+        <button
+          type="button"
+          className="btn"
+          disabled={script === ''}
+          onClick={() => saveFile(SCRIPT_FILE, script, 'text/javascript')}
+        >
+          {words.saveScript(SCRIPT_FILE)}
+        </button>
+      </div>
+      <pre className={`${SOURCE} whitespace-pre-wrap`}>{COMMANDS}</pre>
+      <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>
+    </ShareSection>
+  );
+}

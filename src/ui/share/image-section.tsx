@@ -1,0 +1,58 @@
+import { saveFile } from '../base/file.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { brokenRuleOf } from '../state/screen.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { ShareSection } from './share-section.tsx';
+import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
+import { attributionOf } from '../image/attribution.ts';
+
+/** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
+type PaneName = 'story' | 'breaking' | 'details';
+
+function panesOf({ screen, tool }: UiState): readonly PaneName[] {
+  if (brokenRuleOf(screen) !== null) return ['breaking'];
+  return tool === null ? ['story'] : ['story', 'details'];
+}
+
+const nameOf = (pane: PaneName): string => (pane === 'details' ? say.dock.title : say.story.screen);
+
+export function ImageSection() {
+  const page = usePage();
+  const { controller, store } = page;
+  const panes = useUi(panesOf);
+  const save = async (name: PaneName, format: PictureFormat) => {
+    await controller.idle();
+    const link = await page.link();
+    const pane = paneElement(name);
+    if (pane === null) return;
+    const source = attributionOf(store.getState(), pane, link.ok ? link.value : '');
+    try {
+      saveFile(`raftide-${name}.${format}`, await exportImage(pane, format, source));
+    } catch (error) {
+      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+    }
+  };
+  return (
+    <ShareSection title={say.sharing.picture} words={say.sharing.pictureWords}>
+      <ul>
+        {panes.map((name) => (
+          <li key={name} className="flex items-center gap-2 border-t border-hairline py-[5px] text-xs">
+            <span className="flex-1">{nameOf(name)}</span>
+            {(['png', 'svg'] as const).map((format) => (
+              <button
+                key={format}
+                type="button"
+                className="btn num h-7 px-2 text-2xs uppercase"
+                aria-label={say.sharing.save(nameOf(name), format.toUpperCase())}
+                onClick={() => void save(name, format)}
+              >
+                {format}
+              </button>
+            ))}
+          </li>
+        ))}
+      </ul>
+    </ShareSection>
+  );
+}

@@ -1,0 +1,157 @@
+import { useState } from 'react';
+import { isTool } from '../../scenario/link/viewpoint.ts';
+import { copyText } from '../base/clipboard.ts';
+import { saveFile } from '../base/file.ts';
+import { captionsOf } from '../state/authoring.ts';
+import { usePage, useUi } from '../state/context.ts';
+import type { EmbedView } from '../state/tools.ts';
+import { say } from '../strings/index.ts';
+import { embedSnippet } from './embed-snippet.ts';
+import { ShareSection } from './share-section.tsx';
+import type { SharedLink } from './use-link.ts';
+
+/** The checkbox that shares the run as a lesson. Shown only for a plain run, since an open lesson is always shared as a lesson. */
+export function ShareAsLessonToggle({
+  link,
+  onChange,
+}: {
+  link: SharedLink;
+  onChange: (isLesson: boolean) => void;
+}) {
+  const isOffered = useUi(
+    ({ screen, lesson, tradeOff }) => screen.kind === 'run' && lesson?.isOpen !== true && tradeOff === null,
+  );
+  const hasCaptions = useUi((state) => captionsOf(state).length > 0);
+  if (!isOffered) return null;
+  return (
+    <div className="mb-4 flex flex-wrap items-center gap-x-3 rounded-xl border border-line bg-sea px-3 py-1">
+      <label className="flex min-h-[30px] items-center gap-2 text-sm font-semibold">
+        <input
+          type="checkbox"
+          className="accent-[var(--accent)]"
+          checked={link.isLesson}
+          disabled={!hasCaptions}
+          onChange={({ target }) => onChange(target.checked)}
+        />
+        {say.sharing.asLesson}
+      </label>
+      <p className="mr-auto text-2xs text-ink-2">
+        {hasCaptions ? say.sharing.asLessonWords : say.sharing.needsCaptions}
+      </p>
+      {link.isLesson && link.text !== '' && (
+        <a className="btn" href={link.text} target="_blank" rel="noopener">
+          {say.sharing.preview}
+        </a>
+      )}
+    </div>
+  );
+}
+
+export function LinkSection({ link }: { link: SharedLink }) {
+  const page = usePage();
+  return (
+    <ShareSection
+      title={say.sharing.link}
+      words={link.isLesson ? say.sharing.lessonLinkWords : say.sharing.linkWords}
+    >
+      <div className="flex gap-2">
+        <input
+          readOnly
+          value={link.text}
+          aria-label={say.sharing.link}
+          onFocus={(event) => event.target.select()}
+          className="num h-[30px] min-w-0 flex-1 rounded-md border border-line bg-paper px-2 text-2xs"
+        />
+        <button
+          type="button"
+          className="btn btn-ink"
+          onClick={() => void page.copyLink(link.isLesson ? link.make() : undefined)}
+        >
+          {say.header.copyLink}
+        </button>
+      </div>
+      <p className="num mt-1 text-2xs text-ink-3">{say.sharing.length(link.text.length)}</p>
+    </ShareSection>
+  );
+}
+
+export function SingleFileSection({ link }: { link: SharedLink }) {
+  const page = usePage();
+  const [busy, setBusy] = useState(false);
+  const save = async () => {
+    setBusy(true);
+    const made = await page.oneFile(link.make());
+    setBusy(false);
+    if (made.ok) saveFile(`raftide-${page.store.getState().scenario?.id ?? 'run'}.html`, made.value);
+    else page.controller.toast('problem', say.sharing.failed(made.error));
+  };
+  return (
+    <ShareSection title={say.sharing.oneFile} words={say.sharing.oneFileWords}>
+      <button type="button" className="btn" disabled={busy} onClick={() => void save()}>
+        {busy ? say.sharing.making : say.sharing.saveOneFile}
+      </button>
+    </ShareSection>
+  );
+}
+
+const EMBEDDED = [
+  'story',
+  'map',
+  'tide',
+  'sorter',
+  'latency',
+  'messages',
+  'log',
+  'servers',
+  'heat',
+  'recovery',
+] as const;
+
+export function EmbedSection({ link }: { link: SharedLink }) {
+  const { controller } = usePage();
+  const title = useUi((state) => state.title);
+  const [pane, setPane] = useState<EmbedView>('story');
+  const snippet = link.text === '' ? '' : embedSnippet(link.text, link.isLesson ? 'story' : pane, title);
+  return (
+    <ShareSection
+      title={say.sharing.embed}
+      words={link.isLesson ? say.sharing.lessonEmbedWords : say.sharing.embedWords}
+    >
+      <select
+        className="field mb-1"
+        aria-label={say.sharing.embedView}
+        hidden={link.isLesson}
+        value={pane}
+        onChange={({ target }) => setPane(EMBEDDED.find((id) => id === target.value) ?? 'story')}
+      >
+        {EMBEDDED.map((id) => (
+          <option key={id} value={id}>
+            {isTool(id) ? say.dock.tools[id] : say.sharing.views[id]}
+          </option>
+        ))}
+      </select>
+      <textarea
+        readOnly
+        value={snippet}
+        rows={5}
+        aria-label={say.sharing.embed}
+        onFocus={(event) => event.target.select()}
+        className="num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs"
+      />
+      <button
+        type="button"
+        className="btn mt-1"
+        disabled={snippet === ''}
+        onClick={() =>
+          void copyText(snippet).then((copied) =>
+            copied
+              ? controller.toast('info', say.sharing.snippetCopied)
+              : controller.toast('problem', say.sharing.clipboard),
+          )
+        }
+      >
+        {say.sharing.copySnippet}
+      </button>
+    </ShareSection>
+  );
+}

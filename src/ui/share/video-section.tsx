@@ -1,0 +1,101 @@
+import { useEffect, useRef, useState } from 'react';
+import { parseDuration } from '../../model/time.ts';
+import { saveFile } from '../base/file.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { brokenRuleOf } from '../state/screen.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { VIDEO_FRAMES_MAX, renderVideo, videoFrameCount } from './video.ts';
+import { ShareSection } from './share-section.tsx';
+import { paneElement } from '../image/picture.ts';
+import { attributionOf } from '../image/attribution.ts';
+
+/**
+ * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
+ * neither a trade-off curve nor two runs side by side.
+ */
+export function canRecordVideo({ screen, lesson, tradeOff }: UiState): boolean {
+  return brokenRuleOf(screen) === null && lesson?.isOpen !== true && tradeOff === null;
+}
+
+export function VideoSection() {
+  const { store, controller } = usePage();
+  const state = useUi((all) => ({ at: all.shownAt, rate: all.rate, untilUs: all.untilUs }));
+  const [from, setFrom] = useState(() => `${(Math.max(0, state.at - 2_000_000) / 1e6).toFixed(1)}s`);
+  const [to, setTo] = useState(() => `${(Math.max(2_000_000, state.at) / 1e6).toFixed(1)}s`);
+  const [share, setShare] = useState<number | null>(null);
+  const [left, setLeft] = useState<number | null>(null);
+  const cancel = useRef<AbortController | null>(null);
+  useEffect(() => () => cancel.current?.abort(), []);
+  const fromUs = parseDuration(from);
+  const toUs = parseDuration(to);
+  const plan =
+    fromUs === null || toUs === null || toUs <= fromUs || toUs > state.untilUs
+      ? null
+      : { from: fromUs, to: toUs, rate: state.rate };
+  const frames = plan === null ? 0 : videoFrameCount(plan);
+  const tooLong = frames > VIDEO_FRAMES_MAX ? say.sharing.filmLong(VIDEO_FRAMES_MAX) : '';
+  const problem = plan === null ? say.sharing.filmRange : tooLong;
+  const record = async () => {
+    const pane = paneElement('story');
+    if (plan === null || pane === null) return;
+    const abort = new AbortController();
+    cancel.current = abort;
+    const { signal } = controller.run.store;
+    signal.addEventListener('abort', () => abort.abort());
+    const before = store.getState().cursor;
+    controller.pause();
+    setShare(0);
+    try {
+      const film = await renderVideo(
+        pane,
+        plan,
+        async (at) => {
+          await controller.seek(at);
+          await controller.idle();
+          await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
+          return attributionOf(store.getState(), pane);
+        },
+        (done, leftS) => {
+          setShare(done);
+          setLeft(leftS);
+        },
+        abort.signal,
+      );
+      if (film !== null) saveFile('raftide-story.webm', film);
+    } catch (error) {
+      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+    }
+    setShare(null);
+    if (!signal.aborted) await controller.seek(before);
+  };
+  const field = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
+  return (
+    <ShareSection title={say.sharing.film} words={say.sharing.filmWords}>
+      <div className="flex flex-wrap items-center gap-2 text-xs">
+        <label className="flex items-center gap-1">
+          {say.sharing.from}
+          <input className={field} value={from} onChange={(event) => setFrom(event.target.value)} />
+        </label>
+        <label className="flex items-center gap-1">
+          {say.sharing.to}
+          <input className={field} value={to} onChange={(event) => setTo(event.target.value)} />
+        </label>
+        {share === null ? (
+          <button type="button" className="btn" disabled={problem !== ''} onClick={() => void record()}>
+            {say.sharing.record}
+          </button>
+        ) : (
+          <>
+            <progress value={share} aria-label={say.sharing.film} className="w-[90px]" />
+            {left !== null && <span className="num text-2xs text-ink-2">{say.sharing.left(left)}</span>}
+            <button type="button" className="btn" onClick={() => cancel.current?.abort()}>
+              {say.sharing.cancel}
+            </button>
+          </>
+        )}
+      </div>
+      <p className="mt-1 text-2xs text-ink-3">{problem === '' ? say.sharing.filmFrames(frames) : problem}</p>
+    </ShareSection>
+  );
+}

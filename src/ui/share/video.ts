@@ -1,0 +1,61 @@
+import type { SimTime } from '../../model/time.ts';
+import { drawSvg, embeddedFonts } from '../image/picture.ts';
+import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
+import { svgOf } from '../image/svg.ts';
+
+export interface VideoPlan {
+  readonly from: SimTime;
+  readonly to: SimTime;
+  /** Simulated seconds per second of video. */
+  readonly rate: number;
+}
+
+/** The video's frame rate: enough to look like motion, and low because each frame takes a few tenths of a second to render. */
+export const FRAMES_PER_S = 10;
+/** The most frames in an exported video. Each frame is rendered separately, so a screen recorder suits longer videos better. */
+export const VIDEO_FRAMES_MAX = 1_200;
+
+export function videoFrameCount({ from, to, rate }: VideoPlan): number {
+  return Math.max(1, Math.round(((to - from) / 1e6 / rate) * FRAMES_PER_S));
+}
+
+/**
+ * Renders a pane as a WebM video, or returns null if cancelled. The run seeks to each frame's exact time, so a slow machine gives the same
+ * video. `show` seeks, and resolves with the frame's source line once it is drawn. `progress` gets the fraction done and the seconds left.
+ */
+export async function renderVideo(
+  pane: HTMLElement,
+  plan: VideoPlan,
+  show: (at: SimTime) => Promise<Attribution>,
+  progress: (share: number, leftS: number) => void,
+  signal: AbortSignal,
+): Promise<Blob | null> {
+  const [fonts, media] = await Promise.all([embeddedFonts(), import('mediabunny')]);
+  // Video encoders need an even width and height.
+  const [width, height] = [pane.clientWidth & ~1, pane.clientHeight & ~1];
+  const canvas = new OffscreenCanvas(width, height + ATTRIBUTION_HEIGHT);
+  const ctx = canvas.getContext('2d');
+  if (ctx === null) throw new Error('the browser gives no canvas');
+  const target = new media.BufferTarget();
+  const output = new media.Output({ format: new media.WebMOutputFormat(), target });
+  const source = new media.CanvasSource(canvas, { codec: 'vp8', bitrate: media.QUALITY_HIGH });
+  output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
+  await output.start();
+  const frames = videoFrameCount(plan);
+  const began = performance.now();
+  for (let i = 0; i < frames; i++) {
+    if (signal.aborted) {
+      await output.cancel();
+      return null;
+    }
+    const line = await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
+    await drawSvg(ctx, svgOf(pane, height, fonts, line));
+    await source.add(i / FRAMES_PER_S, 1 / FRAMES_PER_S);
+    const each = (performance.now() - began) / (i + 1);
+    progress((i + 1) / frames, Math.ceil((each * (frames - i - 1)) / 1_000));
+  }
+  await output.finalize();
+  const { buffer } = target;
+  if (buffer === null) throw new Error('the encoder gave no film');
+  return new Blob([buffer], { type: 'video/webm' });
+}

@@ -1,0 +1,49 @@
+import { Fragment, Suspense } from 'react';
+import { refTo } from '../base/refs.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { openArrow } from '../state/messages.ts';
+import { say } from '../strings/index.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
+import { rectStyle } from './stage-button.tsx';
+
+const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')).ArrowCard);
+
+/** A button on each arrow of the paused stage. */
+export function ArrowButtons() {
+  const { controller } = usePage();
+  const { arrows, open, selection } = useUi((state) => ({
+    arrows: state.arrows,
+    open: state.openArrow,
+    selection: state.selection,
+  }));
+  return arrows.map((spot) => {
+    const { key, box, path, message } = spot;
+    const ref = refTo.message(message.seq);
+    const isOpen = key === open && selection === ref;
+    const name = `Region ${message.region}: ${say.arrow.name(message.label, say.story.process(message.from), say.story.process(message.to))}`;
+    return (
+      <Fragment key={key}>
+        <button
+          type="button"
+          className="stage-arrow"
+          data-ref={ref}
+          data-spot=""
+          style={rectStyle(box)}
+          tabIndex={-1}
+          aria-label={name}
+          aria-pressed={isOpen}
+          onClick={() => openArrow(controller, spot)}
+        >
+          <svg aria-hidden="true">
+            <polyline points={path.map(({ x, y }) => `${x - box.x},${y - box.y}`).join(' ')} />
+          </svg>
+        </button>
+        {isOpen && (
+          <Suspense fallback={null}>
+            <ArrowCard spot={spot} name={name} />
+          </Suspense>
+        )}
+      </Fragment>
+    );
+  });
+}

@@ -1,0 +1,94 @@
+import type { EntityRef } from '../../../model/inspection.ts';
+import { refTo } from '../../base/refs.ts';
+import { dropTargetsFor } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drops.ts';
+import type { ReadyOffer } from '../../offers/offer.ts';
+import { cutLinkOffers, readyOffersOfKind } from '../../offers/offers.ts';
+import { applyClick } from '../../state/apply-click.ts';
+import type { Page } from '../../state/page.ts';
+import type { Point } from '../../base/geometry.ts';
+import { isInDetailMode } from '../../state/tools.ts';
+import type { StageLayout } from '../layout.ts';
+import type { DragState } from './drag-state.ts';
+import { strokeEndZones, linkBetweenZones, zoneDragAction, storeAt } from './drag-state.ts';
+import { say } from '../../strings/index.ts';
+
+const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Returns the handlers that begin, move and end a drag on the stage. `choose` asks the user which of several actions is meant. */
+export function dragHandlers(
+  { store, controller }: Page,
+  layout: StageLayout,
+  hold: (grab: DragState | null) => void,
+  choose: (drop: DropTarget) => void,
+) {
+  const drops = (ref: EntityRef): readonly DropTarget[] => {
+    const { frame } = store.getState();
+    return frame === null ? [] : dropTargetsFor(frame, ref);
+  };
+  const begin = (ref: EntityRef | null, at: Point): DragState | null => {
+    if (ref === null) return { what: 'stroke', from: at, at };
+    if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
+    return drops(ref).length > 0 ? { what: 'replica', ref, at, over: null } : null;
+  };
+  const move = (grab: DragState, at: Point, from: Point): DragState => {
+    switch (grab.what) {
+      case 'replica':
+        return { ...grab, at, over: storeAt(layout, at) };
+      case 'stroke':
+        return { ...grab, at };
+      case 'zone':
+        return { ...grab, pulled: at.y - from.y };
+    }
+  };
+  const carryOut = (offers: readonly ReadyOffer[]) => {
+    for (const { action } of offers) void applyClick(controller, action);
+  };
+  const letGo = (grab: DragState) => {
+    hold(null);
+    const { frame } = store.getState();
+    if (frame === null) return;
+    switch (grab.what) {
+      case 'replica': {
+        const drop = drops(grab.ref).find((each) => each.store === grab.over);
+        if (drop === undefined) return;
+        if (drop.impossible !== '')
+          controller.toast('info', `${say.map.storeName(drop.store)}: ${drop.impossible}`);
+        else if (drop.offers.length > 1) choose(drop);
+        else carryOut(drop.offers);
+        return;
+      }
+      case 'stroke': {
+        const link = linkBetweenZones(strokeEndZones(layout, grab.from, grab.at));
+        if (link !== null) carryOut(cutLinkOffers(frame, link));
+        return;
+      }
+      case 'zone': {
+        const pulled = zoneDragAction(grab.pulled);
+        if (pulled !== null) carryOut(readyOffersOfKind(frame, refTo.zone(grab.zone), pulled));
+      }
+    }
+  };
+  const pickUp = (event: KeyboardEvent): boolean => {
+    const ref = event.target instanceof Element ? event.target.getAttribute('data-ref') : null;
+    // With the dock closed, P is the shortcut that opens the dock, and picks nothing up.
+    if (event.code !== 'KeyP' || ref === null || !isInDetailMode(store.getState())) return false;
+    const first = drops(ref)[0];
+    if (first === undefined) return false;
+    hold({ what: 'replica', ref, at: null, over: first.store });
+    return true;
+  };
+  const carry = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
+    const by = STEPS[event.key];
+    if (event.key === 'Escape' || event.key === 'Tab') cancel();
+    else if (event.key === 'Enter' || event.key === ' ') letGo(grab);
+    else if (grab.what === 'replica' && by !== undefined) {
+      const stores = drops(grab.ref).map((drop) => drop.store);
+      const at = grab.over === null ? -1 : stores.indexOf(grab.over);
+      hold({ ...grab, over: stores[(at + by + stores.length) % stores.length] ?? null });
+    }
+    // During a drag every key except Tab is consumed.
+    return event.key !== 'Tab';
+  };
+  return { begin, move, letGo, pickUp, carry };
+}

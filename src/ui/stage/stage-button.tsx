@@ -1,0 +1,165 @@
+import { memo, Suspense, useState } from 'react';
+import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import type { EntityRef } from '../../model/inspection.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { centre } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
+import type { Scene } from './scene.ts';
+import { usePage } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import type { Verb } from '../narration/verbs.ts';
+
+const LikelyActions = lazyWithPrefetch(async () => (await import('./likely-actions.tsx')).LikelyActions);
+
+/** The props that every row of the stage receives. */
+export interface RowProps extends Scene {
+  readonly state: UiState;
+  readonly frame: Frame;
+  readonly scenario: ScenarioDoc;
+  readonly lit: ReadonlySet<EntityRef>;
+  readonly previewed: Verb | undefined;
+}
+
+export function rectStyle({ x, y, w, h }: Rect): CSSProperties {
+  return { left: x, top: y, width: w, height: h };
+}
+
+interface SpotProps {
+  readonly target: EntityRef;
+  readonly name: string;
+  readonly description?: string | undefined;
+  readonly box: Rect;
+  readonly className: string;
+  readonly state?: string | undefined;
+  readonly isLit?: boolean;
+  readonly isPreviewed?: boolean;
+  /** The stage is one stop of the Tab key; the arrow keys move within it. */
+  readonly isTabStop?: boolean;
+  /** True if the first click opens the element's menu, because no main action button (verb) works on the element. */
+  readonly opensAtOnce?: boolean;
+  /** True if a click shows the element's likeliest actions beside it. */
+  readonly hasActions?: boolean;
+  readonly onChoose?: (() => void) | undefined;
+  readonly children?: ReactNode;
+}
+
+/**
+ * A selectable element of the stage. A click selects it as the target of the action buttons (verbs), and a second click opens its menu of
+ * all actions.
+ */
+export function StageButton({ box, ...props }: SpotProps) {
+  const { store } = usePage();
+  return (
+    <SpotButton
+      {...props}
+      x={box.x}
+      y={box.y}
+      w={box.w}
+      h={box.h}
+      isSelected={store.getState().selection === props.target}
+    />
+  );
+}
+
+/**
+ * The memoised button of a stage element. Most elements do not change between frames, and their props are plain values, so React can skip
+ * them.
+ */
+const SpotButton = memo(function SpotButton({
+  target,
+  name,
+  description,
+  x,
+  y,
+  w,
+  h,
+  className,
+  state,
+  isLit = false,
+  isPreviewed = false,
+  isTabStop = false,
+  opensAtOnce = false,
+  hasActions = false,
+  isSelected,
+  onChoose,
+  children,
+}: Omit<SpotProps, 'box'> & Rect & { isSelected: boolean }) {
+  const { controller } = usePage();
+  const [opened, setOpened] = useState<HTMLElement | null>(null);
+  return (
+    <>
+      <button
+        type="button"
+        data-ref={target}
+        data-spot=""
+        data-state={state}
+        data-lit={isLit || undefined}
+        data-previewed={isPreviewed || undefined}
+        className={className}
+        style={rectStyle({ x, y, w, h })}
+        tabIndex={isTabStop ? 0 : -1}
+        aria-label={name}
+        title={description}
+        aria-pressed={isSelected}
+        onClick={({ currentTarget, detail }) => {
+          onChoose?.();
+          controller.select(target);
+          // A keyboard click (`detail` is 0) skips the row of likely actions, since the menu suits the keyboard better.
+          const showsActions = hasActions && detail > 0 && opened === null;
+          setOpened(showsActions ? currentTarget : null);
+          if (!showsActions && (isSelected || opensAtOnce)) openMenuOf(currentTarget);
+        }}
+      >
+        {children}
+      </button>
+      {opened !== null && isSelected && (
+        <Suspense fallback={null}>
+          <LikelyActions
+            target={target}
+            name={name}
+            spot={opened}
+            onMore={() => openMenuOf(opened)}
+            onClose={() => setOpened(null)}
+          />
+        </Suspense>
+      )}
+    </>
+  );
+});
+
+function openMenuOf(spot: HTMLElement): void {
+  const { x: clientX, y: clientY } = centre(boxOf(spot));
+  spot.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
+}
+
+function boxOf(element: Element): Rect {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x, y, w: width, h: height };
+}
+
+const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};
+
+/** Handles an arrow key by moving the focus to the nearest stage element in that direction. */
+export function moveFocus(event: KeyboardEvent): void {
+  const { target, currentTarget } = event;
+  const direction = DIRECTIONS[event.key];
+  if (direction === undefined || !(target instanceof Element) || !target.matches('[data-spot]')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const [dx, dy] = direction;
+  const from = centre(boxOf(target));
+  const candidates = [...currentTarget.querySelectorAll<HTMLElement>('[data-spot]')].flatMap((spot) => {
+    const { x, y } = centre(boxOf(spot));
+    const ahead = (x - from.x) * dx + (y - from.y) * dy;
+    const aside = Math.abs((x - from.x) * dy + (y - from.y) * dx);
+    return ahead > 2 ? [{ spot, distance: ahead + 4 * aside }] : [];
+  });
+  candidates.sort((a, b) => a.distance - b.distance)[0]?.spot.focus();
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { commandLabel, describeCommand } from './command-labels.ts';
+
+const heal: ScenarioCommand = { at: 3, do: 'heal', id: 'f' };
+
+function stall(at: number, id: string, process: string): ScenarioCommand {
+  return { at, do: 'fault', id, fault: 'stall-disk', with: { process } };
+}
+
+test('a heal is named by the latest earlier fault with its id', () => {
+  const all = [
+    stall(0, 'f', 'store-1'),
+    stall(1, 'f', 'store-2'),
+    stall(2, 'g', 'store-3'),
+    heal,
+    stall(4, 'f', 'store-4'),
+  ];
+  expect(commandLabel(heal, all)).toMatch(/^healed: .*store.2/);
+});
+
+test('a heal without a fault keeps its own words', () => {
+  expect(commandLabel(heal, [heal])).toBe(describeCommand(heal));
+});

@@ -1,0 +1,58 @@
+import { findFault } from '../../faults/index.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import { formatMoment, type SimTime } from '../../model/time.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { say, tell } from '../strings/index.ts';
+import type { Branch, Commands } from './edit-history.ts';
+import { firstBranchCommand } from './edit-history.ts';
+
+/** Describes a command in plain language: `transfer the leader of Region 2 to store 3`. */
+export function describeCommand(command: ScenarioCommand): string {
+  return tell(actionStatement(command));
+}
+
+/**
+ * Like `describeCommand`, but a fault and its heal are described by what the fault does, not by its id. `all` is searched for the fault that a heal
+ * ends.
+ */
+export function commandLabel(command: ScenarioCommand, all: Commands): string {
+  if (command.do === 'heal') {
+    const fault = all.findLast(
+      (each) => each.do === 'fault' && each.id === command.id && each.at <= command.at,
+    );
+    if (fault !== undefined) return say.offers.healed(commandLabel(fault, all));
+  }
+  if (command.do !== 'fault') return renamed(command) ?? describeCommand(command);
+  const kind = findFault(command.fault);
+  if (!kind.ok) return describeCommand(command);
+  const params = kind.value.check(command.with);
+  return params.ok ? tell(kind.value.says(params.value)) : describeCommand(command);
+}
+
+/** Returns the stage's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */
+function renamed(command: ScenarioCommand): string | null {
+  const words = say.commands;
+  if (command.do === 'transferLeader') return words.moveLeader(command.region, command.store);
+  if (command.do === 'pause') return words.freeze(command.process);
+  return command.do === 'killAz' || command.do === 'restartAz' ? words[command.do](command.az) : null;
+}
+
+/** True if {@link commandLabel} has better wording for the command than the run's own text. */
+export function hasCustomLabel(command: ScenarioCommand): boolean {
+  return command.do === 'fault' || command.do === 'heal' || renamed(command) !== null;
+}
+
+/** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
+export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime): string {
+  const next = commands.find((command) => command.at > from && command.at <= to && !isContinuation(command));
+  return next === undefined ? say.lesson.go : commandLabel(next, commands);
+}
+
+/** Describes what a branch does that the present run does not. */
+export function describeBranch(branch: Branch, now: Commands): string {
+  const own = firstBranchCommand(branch, now);
+  return own === null
+    ? say.timeline.branchWithout
+    : say.timeline.branchWith(commandLabel(own, branch.commands), formatMoment(own.at));
+}

@@ -1,0 +1,85 @@
+import type { StreamRow } from '../../model/streaming/rows.ts';
+import { QUERY_POLICIES, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import { actionStatement } from '../../model/actions/index.ts';
+import { say, tell } from '../strings/index.ts';
+import { usePerformAction } from './use-perform-action.ts';
+
+export const ACTION_FOR_HEALTH = { up: 'kill', down: 'restart', paused: 'resume' } as const;
+
+/**
+ * The header of a streaming cluster, with its settings and processes. Changing a setting sends the SQL statement that an operator would
+ * type.
+ */
+export function StreamClusterHeader({
+  stream: { id, params, barrierRpc, policy, processes },
+}: {
+  stream: StreamRow;
+}) {
+  const act = usePerformAction();
+  const choice = <T extends string | number>(
+    label: string,
+    value: T,
+    all: readonly T[],
+    statement: (value: string) => string,
+  ) => (
+    <label>
+      {label}{' '}
+      <select
+        value={value}
+        onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
+      >
+        {[...new Set([...all, value])].map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+    </label>
+  );
+  const alter = (name: string) => (value: string) => `ALTER SYSTEM SET ${name} = ${value}`;
+  return (
+    <header className="streams-head">
+      <h2>
+        {say.streams.scopes[params.scope]}
+        {barrierRpc === 'unary' && say.streams.unary}{' '}
+        <span className="streams-commits">{say.streams.commits[params.scope]}</span>{' '}
+        <span className="num">{id}</span>
+      </h2>
+      {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'))}
+      <span className="streams-more">
+        {choice(
+          say.streams.interval,
+          params.barrierIntervalUs / US_PER_MS,
+          [250, 500, 1_000, 2_000, 5_000],
+          alter('barrier_interval_ms'),
+        )}
+        {choice(
+          say.streams.frequency,
+          params.checkpointFrequency,
+          [1, 2, 5, 10],
+          alter('checkpoint_frequency'),
+        )}
+        {choice(say.streams.isolation, params.isolation ? 'on' : 'off', ['on', 'off'], alter('isolation'))}
+        {choice(say.streams.policy, policy, QUERY_POLICIES, (value) => `SET query_policy = '${value}'`)}
+      </span>
+      {processes.map(({ id: process, health }) => {
+        const action = { do: ACTION_FOR_HEALTH[health], process };
+        const words = tell(actionStatement(action));
+        return (
+          <button
+            key={process}
+            type="button"
+            className="streams-process num"
+            data-health={health}
+            title={words}
+
+            onClick={() => act(action)}
+          >
+            {health === 'up'
+              ? tell(actionStatement({ ...action, process: process.slice(id.length + 1) }))
+              : words}
+          </button>
+        );
+      })}
+    </header>
+  );
+}

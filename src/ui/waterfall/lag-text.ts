@@ -1,0 +1,41 @@
+import type { Frame } from '../../model/frame.ts';
+import { formatMoment } from '../../model/time.ts';
+import { durationOf } from '../../model/waterfall.ts';
+import type { LagRow, LagWaterfall } from '../../model/waterfall.ts';
+import { describeCause } from '../base/cause-text.ts';
+import { briefDuration, sentenceCase } from '../strings/format.ts';
+import { waterfallStrings } from './write-text.ts';
+
+type Names = Pick<Frame, 'azs' | 'tables'>;
+
+/** Returns the sentence that explains a lag: its longest cause and, if that is not itself a failure, the longest failure too. */
+export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names): string {
+  const { lag, hindered } = waterfallStrings();
+  const longest = rows
+    .filter(({ cause }) => cause !== null)
+    .sort((a, b) => durationOf(b.bars) - durationOf(a.bars));
+  const told = [longest[0], longest.find(({ isFailure }) => isFailure)];
+  const causes = rows.flatMap((row) =>
+    row.cause !== null && told.includes(row)
+      ? hindered(briefDuration(durationOf(row.bars)), describeCause(row.cause.says, names))
+      : [],
+  );
+  return lag.sentence(formatMoment(at + 1), lag.subjects[of](id), briefDuration(us), causes);
+}
+
+export function lagRowName({ cause }: LagRow, names: Names): string {
+  if (cause === null) return waterfallStrings().lag.kinds.usual;
+  const words = describeCause(cause.says, names);
+  // Capitalize the text, unless it begins with an id such as `pd-1`, or may begin with a view's name.
+  return /^[a-z]+ /.test(words) && !cause.says[0].startsWith('cause.view') ? sentenceCase(words) : words;
+}
+
+/** Returns the note beside a row of the lag's breakdown: the innermost thing that waits for the row's cause. */
+export function lagRowReason({ cause }: LagRow, { of }: LagWaterfall, names: Names): string {
+  const { lag } = waterfallStrings();
+  if (cause === null) return lag.usually[of];
+  const links = cause.chain
+    .filter(([kind]) => kind.startsWith('via.'))
+    .map((link) => describeCause(link, names));
+  return links.length === 0 ? '' : lag.holds(links.at(-1) ?? '');
+}

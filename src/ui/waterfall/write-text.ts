@@ -1,0 +1,84 @@
+import type { Frame } from '../../model/frame.ts';
+import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
+import { formatDuration } from '../../model/time.ts';
+import { durationOf, WAIT_KINDS } from '../../model/waterfall.ts';
+import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
+import { describeCause, withAccountNames } from '../base/cause-text.ts';
+import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
+import { briefDuration } from '../strings/format.ts';
+import { tell, lazyStrings } from '../strings/index.ts';
+
+/** An obstacle or an error is named as the reason for a write's latency only if it took at least this share of the latency. */
+const TELLING_SHARE = 1 / 4;
+const WHOLE_SHARE = 0.95;
+
+type Names = Pick<Frame, 'azs' | 'tables'>;
+
+export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
+
+export function latencySentence(write: Waterfall, names: Names): string {
+  const { op, key, at, to, ending, retries } = write;
+  const words = waterfallStrings();
+  const subject = words.subject(op, key === '' ? null : withAccountNames(`“${key}”`));
+  return words.sentence(
+    subject,
+    words.took[ending ?? 'waiting'](formatDuration(to - at)),
+    retries,
+    reasonOf(write, names),
+  );
+}
+
+/**
+ * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
+ * longest wait.
+ */
+function reasonOf(write: Waterfall, names: Names): string | null {
+  const { obstacle, error, rows } = write;
+  const words = waterfallStrings();
+  const us = write.to - write.at;
+  // For a write that fails at once, omit how long it met the obstacle: that short time would be misread as the length of the outage.
+  const failsAtOnce = error !== null && us < WAIT_THRESHOLD_US;
+  if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
+    return words.hindered(
+      failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : briefDuration(obstacle.us),
+      describeCause(obstacle.says, names),
+    );
+  if (error !== null) return describeCause(error, names);
+  const lost = longest(
+    rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: durationOf(row.bars) })),
+  );
+  if (lost !== undefined && lost.us >= TELLING_SHARE * us)
+    return words.lost(formatDuration(lost.us), tell(lost.error));
+  const wait = longest(waitTotalsOf(write));
+  return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
+}
+
+/**
+ * Describes a step's obstacle, or returns '' if the obstacle neither failed the step nor took a notable time. A slow disk, for example,
+ * does not explain a step that took no time.
+ */
+export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
+  if (obstacle === null) return '';
+  return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
+    ? describeCause(obstacle.says, names)
+    : '';
+}
+
+export function rowName({ phase, error, bars }: WaterfallRow): string {
+  const words = waterfallStrings();
+  if (error !== null)
+    return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error));
+  return phase === null ? words.steps[bars[0]?.is ?? 'request'] : words.phases[phase];
+}
+
+/** Returns the total time of each kind of wait that occurred in a write. */
+export function waitTotalsOf({ rows }: Waterfall) {
+  const bars = rows.flatMap((row) => row.bars);
+  return WAIT_KINDS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(
+    ({ us }) => us > 0,
+  );
+}
+
+function longest<T extends { readonly us: number }>(all: readonly T[]): T | undefined {
+  return all.toSorted((a, b) => b.us - a.us)[0];
+}
