@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createEngine } from '../engine/index.ts';
 import type { Engine } from '../engine/index.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
+import { TS_ZERO } from '../model/ts.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import { FramePacker } from './frame-packer.ts';
 import { TABLE_NAMES } from './frame-packet.ts';
@@ -48,6 +49,20 @@ describe('frames through the port', () => {
       expect(way.pass(engine.frame())).toEqual(engine.frame());
     }
   });
+
+  test.each<Partial<PeerRow>>([{ isApplyLate: true }, { maxTsFrom: 'snapshot' }])(
+    'bring a replica that has changed only by %j',
+    (change) => {
+      const frame = engineOf('first-light').frame();
+      const withPeers = (more: Partial<PeerRow>): Frame => ({
+        ...frame,
+        peers: frame.peers.map((row) => ({ ...row, maxTs: TS_ZERO, maxTsFrom: 'log', ...more })),
+      });
+      const way = new Way();
+      way.pass(withPeers({}));
+      expect(way.pass(withPeers(change)).peers[0]).toMatchObject(change);
+    },
+  );
 
   test('what has not changed is not sent and stays the same row', () => {
     const engine = engineOf('first-light');

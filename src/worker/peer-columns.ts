@@ -81,6 +81,8 @@ export function samePeer(a: PeerRow, b: PeerRow): boolean {
     a.member === b.member &&
     a.note === b.note &&
     a.maxTs === b.maxTs &&
+    a.maxTsFrom === b.maxTsFrom &&
+    a.isApplyLate === b.isApplyLate &&
     a.learner === b.learner &&
     samePlain(a.own, b.own) &&
     NUMBERS.every((name) => a[name] === b[name])
