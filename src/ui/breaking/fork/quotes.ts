@@ -1,6 +1,7 @@
 import type { CardEvent, Fork } from '../../../model/fork.ts';
 import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
 import { asBalance, keyInSentence, shortValue } from '../../base/short.ts';
+import { withShortTs } from '../../../model/ts.ts';
 import { say, currentVocabulary } from '../../strings/index.ts';
 import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
 import type { BreakResult } from '../run-both.ts';
@@ -90,10 +91,8 @@ export class KeyValueFormatter {
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
-    return formatStatement(
-      [id, ...about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part))],
-      currentVocabulary(),
-    );
+    const quoted = about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part));
+    return withShortTs(formatStatement([id, ...quoted], currentVocabulary()));
   }
 }
 
