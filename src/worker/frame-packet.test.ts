@@ -53,7 +53,9 @@ describe('frames through the port', () => {
   test.each<Partial<PeerRow>>([{ isApplyLate: true }, { maxTsFrom: 'snapshot' }])(
     'bring a replica that has changed only by %j',
     (change) => {
-      const frame = engineOf('first-light').frame();
+      const engine = engineOf('first-light');
+      engine.advance(100 * MS);
+      const frame = engine.frame();
       const withPeers = (more: Partial<PeerRow>): Frame => ({
         ...frame,
         peers: frame.peers.map((row) => ({ ...row, maxTs: TS_ZERO, maxTsFrom: 'log', ...more })),
