@@ -9,7 +9,7 @@ const FOLDER = /* folder */ '';
 /** Caches belong to the origin, which may have other copies of Raftide under other paths. */
 const PREFIX = `raftide ${self.registration.scope} `;
 const CACHE = PREFIX + /* version */ 0;
-/** A network that does not answer within this is no network. */
+/** If the network does not answer within this time, the cached file is used. */
 const NETWORK_MS = 2_000;
 const ANY_VARIANT = { ignoreSearch: true, ignoreVary: true };
 
@@ -38,7 +38,7 @@ self.addEventListener('activate', (event) => {
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || new URL(request.url).origin !== self.location.origin) return;
-  // However slow a kept release's page is, the newest page cannot stand in for it.
+  // An older release's page is awaited however slow it is, since the newest page cannot replace it.
   if (request.mode === 'navigate' && request.url.startsWith(`${self.registration.scope}r/`)) return;
   event.respondWith(request.mode === 'navigate' ? newest(request, './') : kept(request));
 });
@@ -56,7 +56,7 @@ async function kept(request) {
   const isHashed = new URL(request.url).pathname.includes('/assets/');
   if (known !== undefined) return isHashed ? known : newest(request, request);
   const response = await fetch(request);
-  // Of what was built, a first visit leaves out what few people use.
+  // A first visit does not cache the built files that few people use, so they are cached on first use.
   if (response.ok && isHashed) {
     const cache = await caches.open(CACHE);
     await cache.put(request, response.clone());

@@ -1,5 +1,5 @@
 /**
- * Starts a page that was saved as one file. Its modules stand in the document, packed; each becomes a blob, and an import map
+ * Starts a page that was saved as one file. Its modules are in the document, compressed; each becomes a blob, and an import map
  * gives them their names. The engine is one classic script.
  */
 void (async () => {
@@ -19,7 +19,7 @@ void (async () => {
   map.textContent = JSON.stringify({ imports });
   document.head.append(map);
 
-  // Whoever has gone on in the file and opens it again finds what he left.
+  // An address that already names a run wins over the saved run, so that a reload keeps the reader's progress.
   if (location.hash.length < 2) {
     const there = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
     location.hash = run;
