@@ -9,7 +9,7 @@ import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
 
-/** Formats a statement about a cause, with servers, zones and accounts named as on the stage. */
+/** Formats a statement about a cause, with the display names of servers, zones and accounts in place of their ids. */
 export function describeCause(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
@@ -25,16 +25,16 @@ export function withAccountNames(words: string): string {
 }
 
 /**
- * Replaces the ids of compute nodes and downstream stores in a text by the stage's names: a view's card names its node by number, and the
- * downstream cluster is one bar.
+ * Replaces the ids of compute nodes and downstream stores in a text by the names in the cluster diagram, which shows a node by its number
+ * and the downstream cluster as one bar.
  */
 export function withNodeNames(words: string): string {
   return words.replaceAll(/(?<![\w-])(?:[\w-]+-compute|r-store)-\d+(?![\w#-])/g, say.story.process);
 }
 
 /**
- * Returns the links of a view's chain of delays within its own cluster, then the root cause. A root cause that is itself a view is left
- * out, since it would repeat the last link.
+ * Returns why a materialized view is late: the links of the cause's chain within the view's own cluster, then the root cause. A root cause
+ * that is itself a view is left out, since it would repeat the last link.
  */
 export function viewDelayChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));

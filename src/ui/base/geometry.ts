@@ -37,7 +37,7 @@ export function clamp(value: number, low: number, high: number): number {
   return value > high ? high : value;
 }
 
-/** Below this width the chart goes under the stage. `story.css` has the same breakpoint. */
+/** Below this page width the chart goes under the cluster diagram. `story.css` has the same breakpoint. */
 export const PHONE_PX = 700;
 
 export function inflateRect({ x, y, w, h }: Rect, by: number): Rect {

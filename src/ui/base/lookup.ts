@@ -75,14 +75,14 @@ export function voterCountOf({ regions }: Frame, id: RegionId): number | null {
   return region === undefined ? null : region.stores.length - (region.learners ?? 0);
 }
 
-/** True if the delivery has no checkpoint yet, and nothing is blocking its first one. */
+/** True if a changefeed or view has no checkpoint yet, and nothing is blocking its first one. */
 export function isStarting(delivery: Delivery | undefined): boolean {
   return delivery?.starting === true && delivery.cause === null;
 }
 
 /**
- * Returns 'missing' until a recovery has begun, then 'lost'. Before a recovery, the report counts what downstream lacks; the recovery
- * method may lose more, or less.
+ * Returns the word for data that the downstream cluster lacks after a disaster: 'missing' until a recovery has begun, then 'lost'. The
+ * recovery method may lose more, or less, than was missing.
  */
 export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
   return way === null ? 'missing' : 'lost';

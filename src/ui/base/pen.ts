@@ -5,7 +5,7 @@ import type { Point } from './geometry.ts';
 import { cssFont, fit, textWidth } from './text-width.ts';
 import type { Font } from './text-width.ts';
 
-/** The canvas context, colours and scale with which the stage, the resolved-ts view (tide) and the chart are painted. */
+/** The canvas context, colours and scale with which the cluster diagram, the resolved-ts view and the chart are painted. */
 export interface Pen {
   readonly ctx: Brush;
   readonly colours: Palette;
@@ -127,7 +127,7 @@ export function drawDot(
   ctx.stroke();
 }
 
-/** Paints with less opacity. */
+/** Calls `paint` with the canvas's opacity multiplied by `opacity`. */
 export function withOpacity({ ctx }: Pen, opacity: number, paint: () => void): void {
   const before = ctx.globalAlpha;
   ctx.globalAlpha = before * opacity;

@@ -3,7 +3,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { LagId, WriteId } from '../../model/waterfall.ts';
 
-/** Makes and reads references to things of the scene (`region:3`, `peer:3@2`, `store:2` …). */
+/** Builds the string references that identify entities on the page (`region:3`, `peer:3@2`, `store:2` …). */
 export const refTo = {
   region: (id: RegionId): EntityRef => `region:${id}`,
   store: (id: StoreId): EntityRef => `store:${id}`,

@@ -2,12 +2,12 @@ import type { ProcessId, StoreId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { sentenceCase } from '../strings/format.ts';
 
-/** A process as the stage names it at the start of a line: "Store 3", "Capture A". Other ids stay as they are. */
+/** Returns a process's display name for the start of a line: "Store 3", "Capture A". An id without a display name is returned unchanged. */
 export function serverName(process: ProcessId): string {
   return withDisplayNames(process) === process ? process : asDisplayLine(process);
 }
 
-/** Formats text as a line of its own: with the stage's names for servers, and capitalised unless it begins with an id such as `client-1`. */
+/** Formats text as a line of its own: with display names for servers, and capitalised unless it begins with an id such as `client-1`. */
 export function asDisplayLine(words: string): string {
   const named = withDisplayNames(words);
   return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);

@@ -2,7 +2,7 @@ import { designOfStory } from '../../scenario/library/designs.ts';
 import { storySearch } from '../../scenario/library/search.ts';
 import { keywordTranslations, say, translateRule, translateStory } from '../strings/index.ts';
 
-/** The library's search, which also reads the texts of the page's present language. */
+/** Returns a search over the story library that also matches the translations into the page's current language. */
 export function localizedStorySearch(): ReturnType<typeof storySearch> {
   return storySearch({
     story: translateStory,

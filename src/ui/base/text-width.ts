@@ -10,7 +10,7 @@ export interface Font {
   readonly tabular?: boolean;
 }
 
-/** The font of a label whose style says `max(least, size × --u)`. */
+/** Returns the font of a label whose CSS font size is `max(least, size × --u)`, where `--u` is the page's scale factor. */
 export function labelFont(size: number, unit: number, weight = 400, least = 11): Font {
   return { px: Math.max(least, size * unit), weight, tabular: true };
 }

@@ -1,7 +1,10 @@
 import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 
-/** Returns the writes that are waiting at the journal's end, oldest first. Some may have been answered since then. */
+/**
+ * Returns the writes that have waited unusually long and are still unanswered at the end of the journal's window, oldest first. Some may
+ * have been answered since then.
+ */
 export function waitingWritesIn(journal: JournalWindow | null): readonly WriteRow[] {
   return (
     journal?.writes.filter(

@@ -5,7 +5,7 @@ import { shapesOf } from './layout.ts';
 import type { Panel, Shape } from './shapes.ts';
 import { useColours } from './use-colours.ts';
 
-/** The chart font size that equals 1 em, the size of the text around the chart. */
+/** The font size, in a chart's own units, that is rendered as 1 em: the size of the text around the chart. */
 const EM = 12;
 const ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 

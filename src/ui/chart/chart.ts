@@ -13,7 +13,7 @@ export interface Chart {
   readonly cursor?: Stroke & { readonly at: SimTime; readonly avoids?: readonly Rect[] };
 }
 
-/** A window of time, spread over the width of a box. The box holds the labels. */
+/** A chart's time axis: a time window mapped onto the width of a box. The box holds the tick labels. */
 export interface TimeAxis {
   readonly box: Rect;
   readonly window: TimeWindow;
@@ -23,7 +23,7 @@ export interface TimeAxis {
   readonly clock?: { readonly name: string; readonly speedup: number };
   /** If set, the axis is drawn as a slider track filled up to this time, with the cursor as its knob. */
   readonly filledTo?: SimTime;
-  /** How many pixels at the right end of the track are covered by a button. */
+  /** How many pixels at the right end of the time axis's slider track are covered by a button. */
   readonly coveredPx?: number;
 }
 

@@ -27,7 +27,7 @@ export interface Latencies {
   readonly dotColour?: string;
   /** If true, aborted and pending writes are highlighted as well as failed ones. */
   readonly showsOutcomes?: boolean;
-  /** The run to compare with, and writes that were made in both. */
+  /** The journal of the run to compare with, and the writes that were made in both runs; null if there is no comparison. */
   readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly PairedWrite[] } | null;
 }
 
@@ -127,7 +127,7 @@ function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): P
   });
 }
 
-/** Draws the oldest waiting write. It is taken from the outcome, because the journal's sample of writes may lack it. */
+/** Draws the oldest waiting write. Its start time comes from the run's outcome, because the journal keeps only a sample of writes. */
 function oldestLayers({ outcome, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
   const since = waitingSince(outcome);
   if (since === null || since >= now) return [];

@@ -11,7 +11,7 @@ import { momentAt } from './time-scale.ts';
 /** A press that moves fewer pixels than this is a click, not a drag. */
 const DRAG_PX = 4;
 
-/** Options that make a drag select a time range. Only a drag that begins on the `track` still seeks. */
+/** Options that make a drag on a chart select a time range. Only a drag that begins on the slider `track` still moves the playhead. */
 interface Selecting {
   readonly track: Rect;
   readonly selected: TimeRange | null;

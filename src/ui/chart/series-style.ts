@@ -5,7 +5,7 @@ import type { Palette } from '../theme/palette.ts';
 
 const AGE_DASHES = [[], [4, 3], [1, 3], [8, 3, 1, 3]];
 
-/** The optional curves of the latency plot and the lag plot. All other curves are always shown. */
+/** The curves that the user can add to the latency plot and the lag plot, with their styles. */
 const ADDED = {
   'write-p50': { plot: 'latency', colour: 's1', dashes: [] },
   'write-p99': { plot: 'latency', colour: 's2', dashes: [] },

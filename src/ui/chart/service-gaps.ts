@@ -44,8 +44,8 @@ export function gapLayers({ service }: Outcome, now: SimTime, colour: string): P
 }
 
 /**
- * Returns the start time of the oldest write that is kept waiting, or null if there is none. A write that is merely in flight opens no gap,
- * and does not count.
+ * Returns the start time of the oldest waiting write during a gap in service; null if no open gap keeps a write waiting. A write that is
+ * merely in flight opens no gap.
  */
 export function waitingSince({ atMs, service: { oldestWaitingMs, gaps } }: Outcome): SimTime | null {
   const isKeptWaiting = gaps.some(

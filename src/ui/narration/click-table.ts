@@ -6,8 +6,8 @@ import { effectOn } from './effect.ts';
 import { formatFigure } from './format-figure.ts';
 
 /**
- * A write that takes more than this many times the other run's slowest write counts as a real stall, even before further pairs of runs
- * confirm it.
+ * When the runs with and without a click are compared, a write more than this many times slower than the other run's slowest counts as a
+ * stall, even before further pairs of runs confirm it.
  */
 const STALL_FACTOR = 10;
 
@@ -21,7 +21,10 @@ export interface ClickRow {
   readonly isLit: boolean;
 }
 
-/** Returns the table's rows: up to three metrics of the runs with and without a click, measured from the click to the playhead. */
+/**
+ * Returns the rows of the table that compares the runs with and without a user's click: up to three metrics, measured from the click to the
+ * playhead.
+ */
 export function clickRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
   return [...writeRows(experiment), ...lagRows(experiment, changefeed)];
 }
@@ -43,11 +46,11 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOn(experiment, 'latency');
   const retried = row(words.retried, 'retriedWrites', 1);
-  // A slowed test write would raise the mean latency, as if the other writes were slower.
+  // If the click slowed its test write, the mean latency is not shown: that one write would raise it, as if the other writes were slower.
   if (experiment.pair.testWrites.length > 0) return [slowest, retried];
   if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
-  // The latency effect may concern one Region, and ends when the experiment closes. This row, like every row, covers all writes up to the
-  // playhead.
+  // The measured latency effect may concern one Region, and covers only the time until the comparison closed. This row, like every row,
+  // covers all writes up to the playhead.
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
   const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
   return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];

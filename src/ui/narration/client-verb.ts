@@ -10,7 +10,7 @@ import { banksOf } from '../subjects/banks.ts';
 import { unusedTxnName } from './txn-verbs.ts';
 import { disabledVerb, rewindingVerb, type Verb } from './verbs.ts';
 
-/** The client that sends typed operations. */
+/** The reference to the client that sends the operations that the user types. */
 export const CLIENT_REF = refTo.process('client-1');
 
 const KEYS = [

@@ -9,7 +9,7 @@ import { CLIENT_TRACE_KINDS, MERGE_TRACE_KINDS } from '../subjects/trace-kinds.t
 import { fetchRecords } from '../subjects/subject.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
-/** Sentences about the reads, merges and elections of a story about Regions or PD. The name of a check does not convey those results. */
+/** Sentences about the reads, merges and elections in a run, for the result shown at the end of a story about Regions or PD. */
 
 export interface ClusterResult {
   readonly read: string | null;

@@ -10,7 +10,7 @@ import type { DecidedExperiment } from './effect.ts';
 
 const CAUSES_MAX = 2;
 
-/** Describes the causes of the waits and the lag that an experiment has found, as far as they are known. */
+/** Describes the known causes of the waits and the lag that a comparison of the runs with and without a click has found. */
 export function effectCauseTexts({ effects, costs }: DecidedExperiment, frame: Frame): string[] {
   const greatest = effects
     .filter(isWorse)

@@ -51,17 +51,20 @@ import { spanMovedOnText } from './span-steps.ts';
 import { blockingCauseOf } from './repairs.ts';
 import { slowedTestWrite } from './write-steps.ts';
 
-/** The actions that are narrated as part of a disaster, and get no sentence of their own after one. */
+/** The kinds of action that are described within the sentence about a disaster, instead of in a sentence of their own. */
 const OF_A_DISASTER: ReadonlySet<ActionKind> = new Set(['disaster', 'switchover', 'recover', 'restore']);
 /** A sentence lists at most this many actions. */
 const ACTIONS_MAX = 3;
-/** A sentence about a cost with no known cause lists up to this many actions, since any of them may be the cause. */
+/** When a sentence reports a harmful effect whose cause is unknown, it lists up to this many actions, since any of them may be the cause. */
 const SUSPECTS_MAX = 6;
 
-/** The topics that a sentence about the present trouble covers. Only a violated guarantee needs a second sentence. */
+/**
+ * The kinds of trouble that count as reported once a sentence says what is waiting now. Violated guarantees and readers' trouble are not
+ * among them.
+ */
 const PRESENT: readonly TroubleTopic[] = ['service', 'delivery', 'data'];
 
-/** For this long after an election is won, no other wait is reported. */
+/** For this long after an election is won, the narration stays on the election and reports no other wait. */
 const VOTE_US = 700_000;
 
 export interface Sentence {
@@ -76,14 +79,14 @@ interface Draft extends Sentence {
   readonly tells: readonly TroubleTopic[];
   /** True if the sentence is about an election, which is what the writes wait for. */
   readonly isElection?: boolean;
-  /** True if the sentence reports no cost to which earlier clicks may have contributed. */
+  /** True if the sentence reports no harmful effect to which earlier clicks may have contributed. */
   readonly isOfLastClick?: boolean;
 }
 
 export interface EpisodeDescription extends Sentence {
   /** The first half of the sentence: what was done. */
   readonly opening: string;
-  /** Like `opening`, for the episode's last click alone. */
+  /** The text of what was done, as in `opening`, but for the last of several clicks alone. */
   readonly lastOpening: string;
   readonly steps: readonly Step[];
   readonly highlights: Highlights;
@@ -98,7 +101,10 @@ export interface EpisodeContext {
   readonly ownWrite?: CommandWriteProgress | null | undefined;
 }
 
-/** Returns one sentence about an episode: what was done, then what is happening or, once the experiment has closed, what the episode caused. */
+/**
+ * Returns one sentence about a group of commands: what was done, then what is happening or, once the comparison with a run without them has
+ * closed, what they caused.
+ */
 export function describeEpisode(
   episode: Episode,
   experiment: ExperimentState | null,
@@ -117,7 +123,7 @@ export function describeEpisode(
   });
   const last = must(told.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
-  // The experiment's values are final only once they were requested at or after its closing time.
+  // The comparison of the runs with and without the commands is final only once it was requested at or after its closing time.
   const isClosed = moment.now >= closedAt && isDecided(experiment) && experiment.without.to === closedAt;
   // While the cluster is stuck until somebody acts, no expected step is shown. A disaster recovery needs only the downstream cluster.
   const isBlocked =
@@ -137,7 +143,7 @@ export function describeEpisode(
   const lead = joined(opening, news);
   const draft = sentenceOf(episode, told, lead, moment, isClosed);
   const words = withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed);
-  // The last click alone must not be blamed for a cost, so earlier ones are named until it is known that there is none.
+  // The last click alone must not be blamed for a harmful effect, so earlier clicks are named too until it is known that there is none.
   const isAlone = draft.isOfLastClick === true && words === draft.words;
   return {
     at: draft.at,
@@ -159,7 +165,7 @@ function targetsOf(command: ScenarioCommand, { isMine, commands }: Episode): str
   ]);
 }
 
-/** Describes what has become of the span, message, store or transaction that was acted on, apart from any cost. */
+/** Describes what has become of the span, message, store or transaction that was acted on, apart from any effect on clients. */
 function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
   const done = told.filter(({ refusal }) => refusal === null);
   return (
@@ -174,8 +180,8 @@ function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand
 }
 
 /**
- * Returns the sentence with any ongoing trouble, whatever was done since the trouble began. The trouble follows `lead`, unless the draft
- * already reports it.
+ * Makes a draft sentence report the cluster's ongoing trouble, whatever was done since the trouble began. Unless the draft already reports
+ * it, the result is `lead` followed by the trouble.
  */
 function withTrouble(
   { words, tells, isElection = false }: Draft,
@@ -185,7 +191,8 @@ function withTrouble(
   isClosed: boolean,
 ): string {
   const { outcome } = frame;
-  // A lag peaks just before the changefeed catches up, too briefly to be read. The closing sentence reports the peak.
+  // A lag peaks just before the changefeed catches up, too briefly for a sentence to be read. The final sentence about the commands reports
+  // the peak.
   const delivery = outcome.delivery.filter((each) => isClosed || !isCatchingUp(each));
   const trouble = troubleOf({ ...outcome, delivery });
   const waiting =
@@ -216,8 +223,8 @@ function tellCommand(
 }
 
 /**
- * Returns the first half of an episode's sentence: what was done. `cost` is given if a cost is reported next, and says whether its cause is
- * known.
+ * Returns the first half of the sentence about a group of commands: what was done. `cost` is given if a harmful effect is reported next,
+ * and says whether its cause is known.
  */
 function openingOf(
   { isMine }: Episode,
@@ -280,7 +287,7 @@ function sentenceOf(
     tells,
   });
 
-  // A violation stays in the sentence while the script goes on. A later click of the user gets its own answer.
+  // A violation stays in the sentence while scripted commands go on. A later click of the user gets a sentence of its own.
   const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
   if (broken !== undefined) {
     const words = say.story.broken(tell(broken.says));
@@ -313,8 +320,8 @@ function sentenceOf(
 }
 
 /**
- * Returns the sentence for a closed experiment. If several clicks had a cost, it names the causes or, if those are unknown, all of the
- * clicks.
+ * Returns the final sentence about what a group of commands caused. If several clicks had a harmful effect, it names the causes or, if
+ * those are unknown, the clicks.
  */
 function closingSentence(
   episode: Episode,
@@ -344,7 +351,10 @@ function newViolation(marks: readonly MarkRow[], from: SimTime, now: SimTime): M
   return violations.find(({ says }) => !known.has(says[0]));
 }
 
-/** Describes a wait that continues after the experiment has closed, and would make its values out of date at once; else null. */
+/**
+ * Describes a wait that continues after the commands' effects were measured, and would make those measurements out of date at once; else
+ * null.
+ */
 function stillWaiting(closed: DecidedExperiment, frame: Frame, command: ScenarioCommand): string | null {
   return isEffectOutdated(closed, frame)
     ? overdueTroubleText(frame, command)
@@ -357,7 +367,10 @@ function obstacleOf({ spec }: Episode, frame: Frame): string | null {
   return cause && describeCause(cause.says, frame);
 }
 
-/** True if the experiment found an effect or a retry, or was cut short. A slowed test write does not count. */
+/**
+ * True if the comparison of the runs with and without the commands found an effect or a retry, or was cut short. A slowed test write does
+ * not count.
+ */
 function hasCost({ effects, pair, isCutShort }: DecidedExperiment): boolean {
   return effects.length + pair.retries.length > 0 || isCutShort;
 }
@@ -389,7 +402,7 @@ function isOfDisaster({ isMine, commands }: Episode): boolean {
   );
 }
 
-/** What the commands caused, once their experiment has closed. */
+/** Describes what the commands caused, once the comparison with a run without them has closed. */
 function closingWords(told: readonly ToldCommand[], experiment: DecidedExperiment): string {
   const last = must(told.at(-1), 'a command of an episode');
   const { at, frame, now, isMine, design } = last.evidence;
@@ -415,14 +428,14 @@ function testWriteResult({ command, evidence }: ToldCommand): Sentence | undefin
   return { at: write.at, words: say.story.effects.testWrite(tellsRetry, write.withUs, write.usualUs) };
 }
 
-/** Describes what is happening while the experiment is still open. */
+/** Describes what is happening after a command, while its effects are still being measured. */
 function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
   const { command, evidence } = last;
   const { frame, now } = evidence;
   const election = 'region' in command || 'message' in command ? null : electionOf(evidence);
   // The Region may have been merged away since.
   const voters = election && voterCountOf(frame, election.won.region);
-  // An election belongs to this command only if it is among the steps, which leave out elections with another cause.
+  // An election belongs to this command only if it is among the command's protocol steps, which leave out elections with another cause.
   const isOwn = election !== null && last.steps.some(({ at }) => at === election.won.at);
   if (isOwn && election.from <= now && typeof voters === 'number') {
     const { region, store, at } = election.won;

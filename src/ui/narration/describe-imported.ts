@@ -23,7 +23,10 @@ import { troubleOf } from './trouble.ts';
 
 /** A sentence names at most this many stores. Beyond that it gives their number. */
 const NAMES_MAX = 3;
-/** If a result differs from its plan by more than this fraction, the sentence gives the planned number too. */
+/**
+ * If the number of replicas moved or stores restarted differs from the plan by more than this fraction, the sentence gives the planned
+ * number too.
+ */
 const TOLERANCE = 0.1;
 
 /**

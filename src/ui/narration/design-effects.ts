@@ -15,8 +15,8 @@ import { say } from '../strings/index.ts';
 const STEADY_SHARE = 0.05;
 
 /**
- * Describes what a click did to the design's main metric, for the start of the closing sentence; null if there is nothing to say about that
- * metric.
+ * Describes what a click did to the main metric of the design on show, such as cross-zone traffic for follower replication; null if there
+ * is nothing to say about that metric.
  */
 export function designEffectText(
   design: DesignId | null,
@@ -84,7 +84,8 @@ export function heldBackViewsText(told: Action | undefined, frame: Frame): strin
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;
   const streams = frame.streams.filter(({ id }) => id === (told.stream ?? id));
-  // Between two of its epochs, a late graph waits for a commit and not for the slow view, so its views are found by their graph.
+  // Between two of its epochs, a late dataflow graph waits for a commit and not for the slow view, so the held-back views are found by
+  // their graph.
   const lateGraphs = streams.map(
     ({ views }) => views.find(({ name, cause }) => name === told.view && cause !== undefined)?.graph,
   );

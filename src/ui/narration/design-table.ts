@@ -67,7 +67,10 @@ function nameOfLoss([own]: readonly ComparisonSide[]): string {
   return own.figures.rpoMs === null ? words.wouldLose : words.rpo;
 }
 
-/** Returns the label of the row of view ages. The label names the excluded views, which need not be those that the row above counts. */
+/**
+ * Returns the label of the table row with the age of materialized views. The label names the excluded views, which need not be those that
+ * the row above counts.
+ */
 function nameOfAge(sides: readonly ComparisonSide[]): string {
   const words = say.designs.rows;
   const troubled = sides.flatMap(({ stream }) => stream?.views ?? []).filter(({ isTroubled }) => isTroubled);
@@ -83,7 +86,7 @@ function viewsRow(sides: readonly ComparisonSide[]): DesignRow {
     name: hasRestarts ? words.restarted : words.fellBehind,
     cells: sides.map(({ stream, frame }) => {
       if (stream === null || stream.views.length === 0) return '–';
-      // The board of views marks a view as late as soon as the view has a `cause`, so such a view counts here too.
+      // The page marks a materialized view as late as soon as the view has a `cause`, so such a view counts here too.
       const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>

@@ -5,7 +5,7 @@ import { hasHappened } from './evidence.ts';
 import type { Evidence } from './evidence.ts';
 import { mergeEventsOf, splitEventsOf, transferEventsOf } from './region-steps.ts';
 
-/** What the stage highlights after an action: the change in magenta, and the previous state in dashed lines. */
+/** What the cluster diagram highlights after an action: the change in magenta, and the previous state in dashed lines. */
 export interface Highlights {
   /** The Region that a split created, and the encoded split key. */
   readonly cut?: { readonly region: RegionId; readonly key: string };

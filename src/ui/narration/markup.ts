@@ -2,8 +2,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { MARKUP_BOUNDARY, marked } from '../strings/marked.ts';
 
 /**
- * A piece of a marked-up sentence. The markup names the entities that the stage highlights: `[[store:3|Store 3]] has died.` One piece may
- * name several: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
+ * A piece of a marked-up sentence. The markup names the entities that the cluster diagram highlights: `[[store:3|Store 3]] has died.` One
+ * piece may name several: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
  */
 export interface MarkupPiece {
   readonly words: string;

@@ -51,15 +51,15 @@ export function advancePlayhead(
   return Math.min(at + viewerUs * rateAt(stretches, at, rate), ...edges);
 }
 
-/** The approximate duration of one transaction of an undo in a downstream cluster. */
+/** The approximate duration of one inverse transaction, when the downstream cluster is rolled back after a disaster. */
 const INVERSE_US = 4_300;
 const INVERSES_VIEWER_US = 8_000_000;
 /** The duration and playback speed of an undo's read phase, which waits for one resolved ts. */
 const READING = { us: 1_200_000, rate: 0.1 };
 
 /**
- * Returns the slow motion for an undo, in which each inverse transaction is a step. Playback slows already in the read phase, so as not to
- * skip the first ones. The slow motion is bounded, in case the undo is stuck.
+ * Returns the slow-motion ranges for a rollback of the downstream cluster (undo), so that each inverse transaction can be seen. Playback
+ * slows already in the read phase, so as not to skip the first ones. The ranges are bounded, in case the undo is stuck.
  */
 export function undoPace(undo: UndoRow | null = null): SpeedRange[] {
   if (undo === null || undo.phase === 'over') return [];

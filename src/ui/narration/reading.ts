@@ -31,9 +31,9 @@ export function writtenCaptionTimes({ beats }: ScenarioDoc): CaptionTimes {
 }
 
 /**
- * Gives the caption at `now` its reading time, by slowing playback up to the next caption. No frame goes beyond that caption. The time that
- * the search for captions has reached counts as a caption, so the playhead is never too fast for one that is found later. The reading time
- * of a caption from before `shownFrom` starts at `shownFrom`.
+ * Returns the speed range that gives the caption at `now` its reading time, by slowing playback up to the next caption. Playback also stops
+ * short at `times.reached`, since no captions have been searched for beyond it. The reading time of a caption from before `shownFrom`
+ * starts at `shownFrom`.
  */
 export function readingPaceOf(
   scenario: ScenarioDoc,

@@ -15,7 +15,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { txnEndActions } from '../offers/txn-offers.ts';
 import { pendingViewMove, viewVerbs } from './design-verbs/views.ts';
 
-/** A button that ends a wait. */
+/** A button that repairs what the cluster is waiting for, such as by restarting a process. */
 export interface RepairButton {
   readonly action: Action;
   /** The same action for the other streaming clusters. */
@@ -42,7 +42,10 @@ export function repairsForCause(cause: Cause | null): RepairButton[] {
     : [];
 }
 
-/** Returns buttons that repair what the script has left broken, and resume any stopped changefeed. Empty until the user has acted. */
+/**
+ * Returns buttons that repair what the story's scripted commands have left broken, and resume any stopped changefeed. Empty until the user
+ * has acted.
+ */
 export function repairsLeft(
   frame: Frame,
   commands: readonly ScenarioCommand[],

@@ -40,21 +40,24 @@ export function presentTroubleText(frame: Frame, told?: Action): string | null {
   return lastingTroubleText(frame, told) ?? gravest(lasting, frame, told) ?? heldBackViewsText(told, frame);
 }
 
-/** Like `presentTroubleText`, for a wait that has outlasted its experiment. By then even a wait for an ordinary recovery step is reported. */
+/**
+ * Like `presentTroubleText`, for a wait that has outlasted the measurement of a command's effects. By then even a wait for an ordinary
+ * recovery step is reported.
+ */
 export function overdueTroubleText(frame: Frame, told: Action): string | null {
   return presentTroubleText(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
 }
 
 /**
- * True if a cause needs no sentence. The ordinary steps of a recovery, and a client's back-off between them, follow each other within
- * milliseconds, and the row of steps and the stage show them. A slow view lasts, but the one that was just slowed has its own sentence.
+ * True if the cause of a wait needs no sentence. The ordinary steps of a recovery, and a client's back-off between them, follow each other
+ * within milliseconds, and are shown as protocol steps. A slow view lasts, but the one that was just slowed has its own sentence.
  */
 function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
   if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
   return says[0] === 'cause.backoff' || (end === 'step' && fault === null);
 }
 
-/** True if a delivery is behind, but waits only for an ordinary step of its recovery. */
+/** True if a changefeed or view is behind, but waits only for an ordinary step of its recovery. */
 export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
@@ -99,8 +102,8 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
 }
 
 /**
- * Describes a wait of readers or of a stopped client; else null. Readers are counted if the root cause is already named. A stopped client
- * has no write that could wait.
+ * Describes a wait of read clients or of a stopped client; else null. Read clients are described only if the root cause is already named. A
+ * stopped client has no write that could wait.
  */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   if (what[0] === 'waiter.reader') return isRootTold ? readsTroubleText(frame.outcome) : null;

@@ -24,7 +24,7 @@ import { formatFigure } from './format-figure.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 
-/** A trade-off's plan, the results computed so far, and the selected point. */
+/** The state of a trade-off plot, which varies one setting over several runs: the planned runs, the results so far, and the selected point. */
 export interface TradeOffCurves {
   readonly plan: VaryPlan;
   readonly answers: PlanResults;

@@ -29,7 +29,7 @@ export function troubleOf(outcome: Outcome): Trouble | null {
   return null;
 }
 
-/** Describes the readers' trouble in a degraded run; null if readers have none, or if a violated guarantee takes precedence. */
+/** Describes the read clients' trouble in a degraded run; null if they have none, or if a violated guarantee takes precedence. */
 export function readsTroubleText({ result, reads }: Outcome): string | null {
   if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck + reads.stopped === 0)
     return null;
@@ -40,7 +40,7 @@ export function readsTroubleText({ result, reads }: Outcome): string | null {
   return tell(stuck > 0 ? ['outcome.reads-stuck', stuck] : ['outcome.reads-failed', failed]);
 }
 
-/** Appends the readers' trouble to a text, unless the text has it already. No other sentence covers readers. */
+/** Appends the read clients' trouble to a text, unless the text has it already. */
 export function withReadsTrouble(words: string, outcome: Outcome): string {
   const reads = readsTroubleText(outcome);
   const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));

@@ -15,8 +15,8 @@ import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
 /**
- * The id of an action button (verb). With readers and no captures, `cut` replaces `kill`. A `MoreVerbId` is in the More menu, and the
- * remaining ids belong to `design-verbs/`.
+ * The id of an action button. In a cluster with read clients and no captures, `cut` replaces `kill`. A `MoreVerbId` is in the More menu,
+ * and the remaining ids belong to `design-verbs/`.
  */
 export type VerbId =
   | MoreVerbId
@@ -31,7 +31,7 @@ export type TxnVerbId = 'hold-row' | 'large-txn';
 export type MoreVerbId = TxnVerbId | 'write-key' | 'transfer';
 
 /**
- * One of the four main action buttons. It names its target, or why it has none. With a `wayBack`, a click rewinds the run and finds a
+ * An action button, such as Split or Merge. It names its target, or why it has none. With a `wayBack`, a click rewinds the run and finds a
  * target there.
  */
 export type Verb = {
@@ -186,7 +186,7 @@ function heirOf(
   );
 }
 
-/** Returns the button that cuts off, or reconnects, the zone of the selected reader, or else of the first reader. */
+/** Returns the button that cuts off, or reconnects, the zone of the selected read client, or else of the first one. */
 function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   const readers = frame.reads?.readers ?? [];
   const az = (readers.find(({ process }) => process === processOf(selection, frame)) ?? readers[0])?.az;

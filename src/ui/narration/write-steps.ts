@@ -18,7 +18,7 @@ import { say } from '../strings/index.ts';
 import type { Episode } from './episode.ts';
 import type { Evidence, Step } from './evidence.ts';
 
-/** What the stage draws of a followed write. Before it has a timestamp, `stampedAt` is Infinity. */
+/** The progress of the write that the cluster diagram follows step by step. Before the write has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
   readonly write: CommandWriteProgress['write'];
   /** True for a test write, whose own steps are not shown: the row of steps stays with the action that was clicked. */
@@ -102,7 +102,7 @@ export function followOwnWrite(
   };
 }
 
-/** Returns the last click's test write, to be drawn until the experiment closes; null after that. */
+/** Returns the test write sent with the last click, to be drawn while the click's effects are being measured; null after that. */
 export function followTestWrite(
   experiment: ExperimentState | null,
   episode: Episode,
@@ -124,7 +124,7 @@ export function slowedTestWrite({
   );
 }
 
-/** Describes the answer to the followed write, with its timestamp as the stage prints it, and its arrival downstream. */
+/** Describes the answer to the user's write, with its timestamp, and its arrival downstream. */
 export function writeReply({ ownWrite, at, now }: Evidence) {
   const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
   if (attempt === undefined || attempt.answeredAt === null) return undefined;

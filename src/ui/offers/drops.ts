@@ -20,7 +20,8 @@ export interface DropTarget {
 
 /**
  * Returns the stores onto which the replica `ref` can be dragged. On a store with a replica, a leader transfers leadership; on a store
- * without one, the replica moves or another is added. `judged` are these offers with the engine's refusals, once it has answered.
+ * without one, the replica moves or another is added. `judged` are the same actions with the engine's reasons for refusing any, once it has
+ * answered.
  */
 export function dropTargetsFor(
   frame: Frame,

@@ -16,7 +16,7 @@ import { refsOfProcess, processDisplayName } from './process-offers.ts';
 const SLOW_TARGET_US = 500_000;
 
 /**
- * Returns the offers that start and heal faults. A fault's id, needed for healing, is derived from its target, so that the same fault
+ * Returns the menu actions that start and heal faults. A fault's id, needed for healing, is derived from its target, so that the same fault
  * cannot start twice.
  */
 export function faultOffers(frame: Frame): readonly Offer[] {
@@ -73,7 +73,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         about,
       ),
     );
-    // Keep these offers out of a replica's menu, which includes the offers of its store's process and is long enough already.
+    // Keep these actions out of a replica's menu, which includes the actions on its store's process and is long enough already.
     const own = row.kind === 'store' ? about.filter((ref) => ref !== refTo.process(row.id)) : about;
     offers.push(asking('slow-disk', given, 'addUs', say.offers.byAmount(say.offers.slowDisk(name)), own));
     if (!isTarget)
@@ -97,7 +97,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
   return [...offers, ...healOffers(frame)];
 }
 
-/** Returns an offer that opens a fault's form. The form gives the fault an unused id. */
+/** Returns a menu action that opens a fault's form. The form gives the fault an unused id. */
 function asking(
   fault: string,
   given: ActionOf['fault']['with'],

@@ -17,7 +17,7 @@ const RENAMED: readonly (readonly [today: RegExp, formerly: string])[] = [
   [/“(.+)”的节点 (\d+)/, '$1-compute-$2'],
 ];
 
-/** Returns an offer's label as it was up to release 0.5. The search and `demo.choose` still accept the old label. */
+/** Returns a menu action's label as it was up to release 0.5. The search and `demo.choose` still accept the old label. */
 export function formerLabel({ words, formerly }: Offer): string {
   const withIds = words.replace(/capture [A-Z]\b/, (name) => name.toLowerCase().replace(' ', '-'));
   return formerly ?? RENAMED.reduce((text, [today, former]) => text.replace(today, former), withIds);

@@ -6,7 +6,7 @@ import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
 import { formOffer, type Offer } from './offer.ts';
 
-/** Returns the offers that put extra load on a Region of raw keys, for the menus of that Region and of the client. */
+/** Returns the actions that put extra load on a Region of raw keys, for the menus of that Region and of the client. */
 export function loadOffers({ regions }: Frame): readonly Offer[] {
   const raw = regions.filter(({ cluster, startKey }) => cluster === 'upstream' && !isTableKey(startKey));
   const hot = (region: number, asks: string, words: string, about: EntityRef) => {

@@ -17,7 +17,7 @@ export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   const message = messageOf(ref);
   if (message === null) return [];
   const flight = flightOf(ref, frame);
-  // Work out the refusals here: a click on an arrow of the stage may rewind the run, and the engine cannot be asked about that beforehand.
+  // Work out the refusals here: a click on a message's arrow may rewind the run, and the engine cannot be asked about that beforehand.
   const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
   const gone = acceptsActions(frame) ? doomed : tell(['no.run-left']);
   const sender = frame.processes.find(({ id }) => id === flight?.from);

@@ -4,9 +4,9 @@ import type { DraftAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** The offer's label up to release 0.5, if `formerLabel` cannot derive it. */
+  /** The menu action's label up to release 0.5, if `formerLabel` cannot derive it. */
   readonly formerly?: string;
-  /** The part of the label that distinguishes the offer from others of its kind, if the action itself lacks that text. */
+  /** The part of the label that distinguishes this menu entry from others of its kind, if the action itself lacks that text. */
   readonly detail?: string;
   /** Why the action cannot be done, or '' if it can. The engine's refusals are added by `withRefusals`. */
   readonly impossible: string;
@@ -14,7 +14,7 @@ interface Common {
   readonly group: 'messages' | 'reads' | 'regions' | 'processes' | 'faults' | 'data';
 }
 
-/** An offer with a complete action, which a click runs at once. */
+/** A menu entry with a complete action, which a click runs at once. */
 export interface ReadyOffer extends Common {
   readonly action: Action;
   /** Further actions that the same click runs. */
@@ -22,7 +22,7 @@ export interface ReadyOffer extends Common {
   readonly asks: null;
 }
 
-/** An offer that needs input: a click opens the form, with the focus on the parameter `asks`. */
+/** A menu entry that needs input: a click opens the action's form, with the focus on the parameter `asks`. */
 export interface FormOffer extends Common {
   readonly action: DraftAction;
   readonly asks: string;
@@ -33,7 +33,7 @@ export interface FormOffer extends Common {
 /** The initial state of an action form: a draft action, and the parameter to focus. */
 export type FormRequest = Pick<FormOffer, 'action'> & Partial<Pick<FormOffer, 'asks'>>;
 
-/** An action with its label. Offers are listed from a frame alone, so that menus open at once. */
+/** A menu entry: an action with its label. Entries are listed from a frame alone, so that menus open at once. */
 export type Offer = ReadyOffer | FormOffer;
 
 export function offer(

@@ -30,9 +30,9 @@ export function allOffers(frame: Frame): readonly Offer[] {
   ];
 }
 
-/** Returns the offers for one entity. A peer has the offers of its Region, then those of its store. */
+/** Returns the menu actions for one entity. A peer has the actions of its Region, then those of its store. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
-  // There are too many messages for `allOffers`, so a message's offers are built on request.
+  // There are too many messages for `allOffers`, so a message's menu actions are built on request.
   if (messageOf(ref) !== null) return messageOffers(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
   const region = regionOf(ref);
@@ -44,14 +44,14 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
 }
 
-/** Returns the one-click offers for `ref` whose action is of the given kind. */
+/** Returns the one-click menu actions of the given kind for the entity `ref`. */
 export function readyOffersOfKind(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
   return offersFor(frame, ref)
     .filter(isReady)
     .filter(({ action }) => action.do === kind);
 }
 
-/** Returns the offers that cut a link. */
+/** Returns the menu actions that cut a network link. */
 export function cutLinkOffers(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
   return readyOffersOfKind(frame, link, 'fault').filter(
     ({ action }) => action.do === 'fault' && action.fault === 'cut-link',

@@ -33,7 +33,7 @@ export function processOffers(frame: Frame): readonly Offer[] {
   return [...offers, ...captureOffers(frame)];
 }
 
-/** Returns the offers for TiCDC: managing changefeeds, moving spans, and draining and adding captures. */
+/** Returns the menu actions for TiCDC: managing changefeeds, moving spans, and draining and adding captures. */
 function captureOffers(frame: Frame): readonly Offer[] {
   const captures = frame.captures.map((capture) => capture.process);
   const changefeeds = frame.changefeeds.flatMap(({ id, spans }) => {
@@ -88,7 +88,7 @@ export function refsOfProcess(frame: Frame, process: ProcessRow): readonly Entit
   ];
 }
 
-/** Returns the changefeeds whose target on the stage is the downstream cluster. */
+/** Returns the changefeeds that write to the downstream cluster. */
 function changefeedsIntoCluster({ changefeeds, targets }: Frame): EntityRef[] {
   return changefeeds
     .filter(

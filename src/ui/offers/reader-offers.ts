@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import { formOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
-/** Returns the offers that switch each reader to another read mode. */
+/** Returns the menu actions that switch each read client to another read mode, or make it read once. */
 export function readerOffers(frame: Frame): readonly Offer[] {
   const { readers = [], roundUs = 0 } = frame.reads ?? {};
   // Two staleness values: one too recent for the safe ts, and one that the safe ts has passed.

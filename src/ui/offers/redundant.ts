@@ -1,7 +1,7 @@
 import type { Frame } from '../../model/frame.ts';
 import { isReady, type Offer } from './offer.ts';
 
-/** True if the offer would change nothing, such as a restart of a running store. */
+/** True if the menu action would change nothing, such as a restart of a running store. */
 export function isRedundant(offer: Offer, frame: Frame): boolean {
   if (!isReady(offer)) return false;
   const { action } = offer;
@@ -31,7 +31,7 @@ export function isRedundant(offer: Offer, frame: Frame): boolean {
       return frame.faults.some(({ id }) => id === action.id);
     case 'moveSpan':
     case 'setReads':
-      // Until the engine has checked them, these offers are marked impossible only if they would change nothing.
+      // Until the engine has checked them, `moveSpan` and `setReads` are marked impossible only if they would change nothing.
       return offer.impossible !== '';
     default:
       return false;

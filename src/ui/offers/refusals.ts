@@ -9,7 +9,7 @@ export function actionToCheck(offer: Offer): Action {
   return isReady(offer) ? offer.action : offer.example;
 }
 
-/** Gives each offer the engine's refusal of the same index, in the names that the stage uses. */
+/** Marks each menu action as impossible if the engine has refused it. `refusals` has the same order as `offers`. */
 export function withRefusals<O extends Offer>(
   frame: Frame,
   offers: readonly O[],

@@ -5,7 +5,7 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offer, type Offer, type ReadyOffer } from './offer.ts';
 
-/** Returns the offers for operating whole stores, such as taking one out of service, adding one or evicting its leaders. */
+/** Returns the menu actions for operating whole stores, such as taking one out of service, adding one or evicting its leaders. */
 export function storeOffers(frame: Frame): readonly Offer[] {
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream');
   const { rollingRestart, addStore } = say.offers;
@@ -23,7 +23,7 @@ export function storeOffers(frame: Frame): readonly Offer[] {
 /** The PD schedulers that fill a new store and replace a dead one. */
 const BALANCERS = ['balance-leader', 'balance-region', 'rule-checker'] as const;
 
-/** Returns one offer that switches on those `BALANCERS` that are off; none if all are on, or if PD has no leader. */
+/** Returns one menu action that switches on those of PD's `BALANCERS` that are off; none if all are on, or if PD has no leader. */
 export function balanceOffers({ pd }: Frame): readonly ReadyOffer[] {
   const members = pd.filter(({ cluster }) => cluster === 'upstream');
   const on = members.find(({ leader }) => leader)?.schedulers ?? BALANCERS;

@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
-/** The two ways to end a named transaction. */
+/** Returns the two actions that end a named transaction: commit and roll back. */
 export function txnEndActions(txn: string): { readonly action: Action; readonly words: string }[] {
   return [
     { action: { do: 'txnCommit', txn }, words: say.txn.commit(txn) },

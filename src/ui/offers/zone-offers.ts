@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
-/** Returns the offers that power a whole zone off and on. */
+/** Returns the menu actions that power a whole zone off and on. */
 export function zoneOffers(frame: Frame): readonly Offer[] {
   return frame.azs.flatMap(({ id }) => {
     const name = zoneInSentence(frame, id);

@@ -147,7 +147,7 @@ function CurrentScreen() {
   );
 }
 
-/** The list of lessons and stories. The run appears only when the list is closed without a choice. */
+/** The screen that lists the lessons and stories. Closing the list without a choice shows the open run. */
 function CourseScreen() {
   const { store } = usePage();
   useEffect(() => {
@@ -159,7 +159,7 @@ function CourseScreen() {
   return <HeaderBar title={say.stories.title} hasLink={false} />;
 }
 
-/** The builder's cards and chart as empty shapes, until its scenario and its scripts are there. */
+/** A skeleton of the scenario builder, shown while its scenario and its code load. */
 function BuilderOutline() {
   return (
     <>

@@ -26,7 +26,7 @@ export function installKeys(page: Page): () => void {
     event.preventDefault();
     action();
   };
-  // These shortcuts are off inside a lesson's frame, where a stray key must not open the full interface.
+  // Shortcuts wrapped in `free` are off while a lesson is shown, where a stray key must not open the full interface.
   const free = (action: () => void) => (event: KeyboardEvent) => {
     if (openLessonOf(store.getState()) === null) always(action)(event);
   };

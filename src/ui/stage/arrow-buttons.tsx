@@ -8,7 +8,7 @@ import { rectStyle } from './stage-button.tsx';
 
 const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')).ArrowCard);
 
-/** A button on each arrow of the paused stage. */
+/** Renders a button over each message arrow of the cluster diagram while playback is paused. */
 export function ArrowButtons() {
   const { controller } = usePage();
   const { arrows, open, selection } = useUi((state) => ({

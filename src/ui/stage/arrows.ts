@@ -6,7 +6,10 @@ import { MessageExchanges, messageKindOf, arrowDurationUs } from '../state/excha
 import type { Arrow } from '../state/exchanges.ts';
 import type { PaintContext } from './scene.ts';
 
-/** Chooses the message arrows to draw in each frame: slowed down at normal playback speed, and at their true positions in slow motion. */
+/**
+ * Chooses the message arrows to draw in each frame. At normal playback speed a message is drawn slower than it really flies; in slow motion
+ * it is at its true position.
+ */
 export class Arrows {
   private readonly exchanges = new MessageExchanges();
   private readonly flights = new TrueFlights();

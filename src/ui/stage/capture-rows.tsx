@@ -144,7 +144,7 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
 }
 
 /**
- * Returns the click handler of a capture or its target, which switches the resolved-ts view (tide) from the safe ts to the changefeed;
+ * Returns the click handler of a capture or its target, which switches the timestamp plot from the safe ts to the changefeed's resolved ts;
  * undefined unless the safe ts is shown.
  */
 function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefined {

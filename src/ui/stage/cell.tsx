@@ -33,7 +33,7 @@ interface CellProps extends RowProps {
   readonly locks: readonly Lock[];
 }
 
-/** The stage's cell for one replica. It shows the replica's role, or a mark for what the replica waits for. */
+/** The cell for one replica in the cluster diagram. It shows the replica's role, or a mark for what the replica waits for. */
 export function Cell(props: CellProps) {
   const { line, region, peer, hottest, previewed, layout, frame, locks } = props;
   const { state, words, isLit } = roleOf(props);

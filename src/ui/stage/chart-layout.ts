@@ -2,7 +2,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { StageParts, KeyRowsLayout, LayoutSpace, StageLayout } from './layout.ts';
 
-/** Lays out the chart's plots and its table, beside the stage or below it. */
+/** Lays out the chart's plots and its table, beside the cluster diagram or below it. */
 
 /** The chart's share of the width, beside the stage. `story.css` has the same value. */
 const CHART_SHARE = 0.32;
@@ -71,7 +71,7 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StagePart
   const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
   const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
   const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
-  // Beside the resolved-ts view (tide), the lag plot has the tide's position and scale, so that the checkpoint line draws the lag curve.
+  // Beside the resolved-ts view, the lag plot has that view's position and scale, so that the checkpoint line continues into the lag curve.
   // The latency plot then takes the zones' height.
   const [latencyH, trackH, tableH] =
     tide === null || parts.hidesCluster === true

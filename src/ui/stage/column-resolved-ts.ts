@@ -4,7 +4,10 @@ import { minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { regionsById } from '../base/lookup.ts';
 
-/** Returns the resolved ts of a column; TS_ZERO if none was published. A bin has the lowest of its Regions, so that one stuck Region shows. */
+/**
+ * Returns the resolved ts of a column of the cluster diagram; TS_ZERO if none was published. A column of several Regions has the lowest, so
+ * that one stuck Region shows.
+ */
 export function columnResolvedTs(frame: Frame, ids: readonly RegionId[]): Ts {
   const regions = regionsById(frame.regions);
   let lowest = TS_MAX;

@@ -3,7 +3,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import type { StageLayout } from './layout.ts';
 
-/** The tag on a zone's upper edge with its round trip from the client; null for a near zone. */
+/** Returns a zone's round-trip time from the client, and the box of the tag that shows it; null for a near zone. */
 export function distanceTagOf(
   scenario: ScenarioDoc,
   { header, isCompact }: StageLayout,

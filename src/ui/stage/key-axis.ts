@@ -14,22 +14,22 @@ const CUT_MIN = 22;
 /** When Regions are grouped into bins, the chosen Region and its two neighbours get columns this many pixels wide. */
 const LENS = 44;
 
-/** The share of the key axis that a Region takes while its log is open. `OPEN_CELL` gives how much of that column its cells keep. */
+/** The share of the key axis that a Region takes while its Raft log is shown. `OPEN_CELL` gives how much of that column its cells keep. */
 const OPEN_SHARE = 0.64;
 const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
 
-/** A column of the stage: one Region, or a bin of neighbouring Regions. */
+/** A column of the cluster diagram: one Region, or a bin of neighbouring Regions. */
 export interface Column {
   readonly regions: readonly RegionId[];
   readonly isBin: boolean;
   readonly startKey: string;
   readonly x: number;
   readonly w: number;
-  /** The width of the Region's cells, set only while its log is open. The log entries are drawn to their right. */
+  /** The width of the Region's cells, set only while its Raft log is shown. The log entries are drawn to their right. */
   readonly cellW?: number;
 }
 
-/** The stage's horizontal axis, which maps keys and Regions to x coordinates. */
+/** The cluster diagram's horizontal axis, which maps keys and Regions to x coordinates. */
 export interface KeyAxis {
   readonly columns: readonly Column[];
   columnOf(region: RegionId): Column | undefined;
@@ -46,8 +46,8 @@ interface Anchor {
 }
 
 /**
- * Builds the key axis. The run's initial Regions are equally wide, and each later boundary halves the gap that it falls into. So a split
- * adds a boundary, a merge removes one, and nothing else moves.
+ * Builds the key axis. The run's initial Regions are equally wide, and each later boundary halves the gap that it falls into. So a split or
+ * merge leaves the other boundaries in place, unless a column would become too narrow.
  */
 export function keyAxisOf(
   regions: readonly RegionRow[],
@@ -83,7 +83,7 @@ export function keyAxisOf(
   const closed = isBinned ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
   const columns =
     (opened === null || isBinned ? null : withOpened(closed, opened.region, x, w)) ??
-    // Only a log that the visitor asked for may squeeze the other Regions into bins.
+    // Only a Raft log that the user has opened may squeeze the other Regions into bins.
     (opened?.isPinned === true
       ? withOpened(binsOf(regions, x, w, opened.region), opened.region, x, w)
       : null) ??
@@ -129,7 +129,7 @@ function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: 
   }));
 }
 
-/** Widens one column for its log, as far as the others stay wide enough to click. Null if that leaves the log no room. */
+/** Widens one Region's column to show its Raft log, as far as the others stay wide enough to click. Null if that leaves the log no room. */
 function withOpened(columns: Column[], opened: RegionId, x: number, w: number): Column[] | null {
   const own = columns.find(({ regions }) => regions[0] === opened);
   if (own === undefined) return null;

@@ -18,7 +18,7 @@ interface Piece {
   readonly gap: SubscriptionGap | null;
 }
 
-/** Cuts the span between `left` and `right` at its gaps. */
+/** Cuts a TiCDC span's bar, between `left` and `right`, into subscribed and unsubscribed segments. */
 export function spanSegmentsOf(
   gaps: readonly SubscriptionGap[],
   [left, right]: readonly [number, number],

@@ -8,7 +8,7 @@ import { cellsOfLine } from './layout-cells.ts';
 
 const M = encodeRawKey('m');
 
-/** Store 1's cells, if it has these replicas. The run began with a boundary at m. */
+/** Returns store 1's cells, given that it has these replicas. The run began with a Region boundary at the key "m". */
 function cellsIn(frame: Frame, peers: readonly Partial<PeerRow>[]): string[] {
   const template = must(frame.peers[0], 'a peer');
   const changed = { ...frame, peers: peers.map((peer) => ({ ...template, store: 1, ...peer })) };

@@ -50,7 +50,7 @@ function extentOf(own: PeerRow['own'], column: Column, axis: KeyAxis): PlacedCel
     (each) => each.cellW !== undefined && x < each.x + each.w - 1 && right > each.x + 1,
   );
   if (open === undefined) return { x, w: Math.max(LEAST_PX, right - x) };
-  // An open log has the rest of its column, and no cell may reach across it.
+  // A Raft log that is shown fills the rest of its Region's column, and no cell may reach across it.
   if (column.x > open.x) return cellExtentOf(column);
   const squeezed = (at: number) =>
     Math.min(at, open.x + cellExtentOf(open).w * Math.min(1, (at - open.x) / open.w));

@@ -29,7 +29,7 @@ export function layoutLabels(
   const lineH = Math.max(14, 20 * unit);
   const font = labelFont(15, unit, 600, 12);
   const longest = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
-  // On a phone a store has only its number, which leaves more room for the zone.
+  // On a phone a store's label is only its number, which leaves more room for the zone's name.
   const [onPhone, otherwise] = isCrowded ? [0.6, 0.36] : [0.75, 0.6];
   const share = isCompact ? onPhone : otherwise;
   const zoneW = Math.min((header.x - left) * share, longest + 8);
@@ -60,7 +60,7 @@ function single(
   const { x: left, w: zoneW, h: lineH } = centred;
   const line = (y: number, h = lineH) => rect(left, y, header.x - left, h);
   const topFor = (lines: number) => box.y + (box.h - lines * lineH) / 2;
-  // On a phone the zone's name has a line of its own, if the band has three.
+  // On a phone the zone's name has a line of its own, if the zone's band is three lines high.
   if (isCompact && box.h >= 3 * lineH) {
     const top = topFor(3);
     const name = { ...line(top + lineH), w: header.x - left - 2 };

@@ -6,7 +6,7 @@ import { noteTextWithEnds, type Note } from '../causes/notes.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StoreLine, StageLayout } from './layout.ts';
 
-/** The least height of a note's pill. In a lower strip only the note's icon is shown. */
+/** The least height of the pill that shows a note about a fault or timer. With less room only the note's icon is shown. */
 const PILL_LEAST_PX = 14;
 const ICON_PX = 13;
 const STEP_PX = 12;
@@ -28,7 +28,10 @@ export interface NoteLink {
   readonly way: 'up' | 'down' | 'both';
 }
 
-/** The strip for the notes of a process other than a store, and the labels in it (`taken`) that notes must not cover. */
+/**
+ * A row in which the fault and timer notes of a process other than a store are placed, and the labels in it (`taken`) that notes must not
+ * cover.
+ */
 export interface NoteLane {
   readonly process: ProcessId;
   readonly strip: Rect;

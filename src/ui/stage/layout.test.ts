@@ -24,7 +24,7 @@ test('the rows of the stage and the plots of its chart lie inside its height and
         const { azs: zones, stores } = testFrame();
         const layout = layoutStage({ zones, stores }, { w, h }, w <= 700, unit, given);
         expect(layout.height).toBeGreaterThanOrEqual(h);
-        // No row is lower than its text.
+        // Every row is at least as high as its text.
         expect(
           Math.min(...layout.bands.flatMap(({ lines }) => lines.map((line) => line.h))),
         ).toBeGreaterThanOrEqual(13);
@@ -62,7 +62,7 @@ test('the rows of the stage and the plots of its chart lie inside its height and
           boxes.filter((box) => box.h <= 0 || box.x + box.w > w + 0.5 || box.y + box.h > layout.height + 0.5),
         ).toEqual([]);
         expect(boxes.filter((box, i) => boxes.slice(0, i).some((other) => overlaps(box, other)))).toEqual([]);
-        // The checkpoint line can draw the lag curve only if both have one scale.
+        // The checkpoint line of the resolved-ts view lines up with the lag plot only if both have the same position and height.
         if (tide !== null && !layout.isStacked)
           expect([lag?.y, lag?.h]).toEqual([expect.closeTo(tide.y), expect.closeTo(tide.h)]);
       },

@@ -19,20 +19,20 @@ const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 const RECOVERY_LEAST_PX = 270;
 /** The least height of a chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
-/** The height that the board of views needs on a phone: two clusters of four views, with their chart. */
+/** The height that the panel of materialized views needs on a phone: two clusters of four views, with their chart. */
 const PHONE_BOARD_PX = 600;
 
 /** The metric that the main chart plots. The ids must not change: they are the chart's `data-chart` attribute. */
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
 
-/** What the stage has to show besides Regions and stores. */
+/** What the cluster diagram has to show besides Regions and stores. */
 export interface StageParts {
   readonly hasChangefeed: boolean;
   readonly captures: number;
   readonly hasPd: boolean;
-  /** True if PD is healthy and irrelevant to the story, so its row is dropped before the stage would scroll. */
+  /** True if PD is healthy and irrelevant to the story, so its row is dropped before the cluster diagram would scroll. */
   readonly isPdOptional?: boolean;
-  /** True if the story's own picture replaces the resolved-ts view (tide). */
+  /** True if a picture specific to the story, such as bank accounts, replaces the resolved-ts view. */
   readonly hasSubject: boolean;
   /** True if the run is about transactions, so cells are made high enough for their locks. */
   readonly hasLocks?: boolean;
@@ -40,15 +40,15 @@ export interface StageParts {
   readonly hasLedger?: boolean;
   /** The height of the strip of transactions on a page of 1440 × 900; 0 or absent without one. */
   readonly txnStripH?: number;
-  /** The zones that have readers. */
+  /** The ids of the zones that have read clients. */
   readonly readerZones?: readonly string[];
   /** True if the resolved-ts view (tide) shows the safe ts, and the chart is about reads. */
   readonly showsReads?: boolean;
-  /** The design's own chart. Beside a resolved-ts view (tide), the lag plot is shown instead, since it shares the tide's scale. */
+  /** The chart of the design on show. Beside a resolved-ts view the lag plot is shown instead, since it shares that view's scale. */
   readonly chart?: ChartId;
-  /** True if the board of materialized views replaces all rows of the stage. */
+  /** True if the panel of materialized views replaces all rows of the cluster diagram. */
   readonly hasBoard?: boolean;
-  /** True if the board of materialized views shows several clusters. */
+  /** True if the panel of materialized views shows several clusters. */
   readonly hasTallBoard?: boolean;
   readonly openZone: string | null;
   /** True if the story has its own picture, so a row is needed for the switch between the picture and the resolved-ts view (tide). */
@@ -77,7 +77,7 @@ interface Placed {
   readonly az: string;
 }
 
-/** A row of the stage: one store, or all stores of a collapsed zone. */
+/** A row of the cluster diagram: one store, or all stores of a collapsed zone. */
 export interface StoreLine<S = StoreRow> {
   readonly stores: readonly S[];
   readonly y: number;
@@ -92,13 +92,13 @@ export interface ZoneBand<S = StoreRow> {
   readonly box: Rect;
   readonly lines: readonly StoreLine<S>[];
   readonly isFolded: boolean;
-  /** The height of the zone's lane of readers, below its stores; 0 without readers. */
+  /** The height of the zone's row of read clients, below its stores; 0 if it has none. */
   readonly readersH: number;
 }
 
 /**
- * The positions of everything on the stage. The left side shows the present, by key; the right side shows the past, by time. Rectangles are
- * in CSS pixels from the stage's corner. Those of the left side span the key axis, with their labels to the left.
+ * The positions of everything in the cluster diagram and its chart. The left side shows the present, by key; the right side shows the past,
+ * by time. Rectangles are in CSS pixels from the top left corner. Those of the left side span the key axis, with their labels to the left.
  */
 export interface StageLayout<S = StoreRow> {
   /** The stage's height, at least what its rows need. In a lower container the stage scrolls. */
@@ -117,7 +117,7 @@ export interface StageLayout<S = StoreRow> {
   readonly header: Rect;
   readonly bands: readonly ZoneBand<S>[];
   readonly showsReads: boolean;
-  /** The row that shows the time and cost of each reader's reads; null if there is no room. */
+  /** The row that shows the time and cost of each read client's reads; null if it is not shown. */
   readonly readCosts: Rect | null;
   readonly hasLocks: boolean;
   /** The row of account balances. Like `txnStrip`, it lies below the zones and is as wide as they are. */
@@ -217,8 +217,8 @@ function isTideSqueezed({ txnStrip, tide, unit }: StageLayout<unknown>): boolean
 }
 
 /**
- * Lays out the board of materialized views, which takes all the room that the chart leaves and scrolls by itself. On a low phone screen the
- * chart is dropped.
+ * Lays out the panel of materialized views, which takes all the room that the chart leaves and scrolls by itself. On a short phone screen
+ * the chart is dropped.
  */
 function layoutBoard<S extends Placed>(
   size: Size,
@@ -238,7 +238,7 @@ function layoutBoard<S extends Placed>(
     txnStripH: 0,
     only: isLow ? 'present' : parts.only,
   } as const;
-  // On a phone, let the chart scroll out of sight rather than shrink the board until the board scrolls.
+  // On a phone, let the chart scroll out of sight rather than shrink the panel of views until that panel scrolls.
   const h =
     isPhone && !isLow && parts.only === null && parts.shrinks !== true
       ? Math.max(size.h, PHONE_BOARD_PX)
@@ -320,7 +320,7 @@ function hasSink({ hasChangefeed, hidesSink = false }: StageParts): boolean {
   return hasChangefeed && !hidesSink;
 }
 
-/** Returns the height of a zone's lane of readers: room for their pills, and above those for the start of a read's path. */
+/** Returns the height of a zone's row of read clients: room for their labels, and above those for the start of a read's path. */
 function readersHeight({ px }: Pick<LayoutSpace, 'px'>, { hasReaders }: Group): number {
   return hasReaders ? px(62, 44) : 0;
 }
@@ -331,12 +331,12 @@ function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, 
   const laneH =
     parts.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
-  // The zones share what is left with the tide or the subject's picture, if there is one.
+  // The zones share the remaining height with the resolved-ts view or the story's own picture, if there is one.
   const isShared = only !== 'map' && (hasTide(parts) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
   const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
-  // Beside the resolved-ts view (tide), the table gets only the height of the rows below the tide, so those rows must be high enough.
+  // Beside the resolved-ts view, the chart's table gets only the height of the rows below that view, so those rows must be high enough.
   const tableH = isShared && !hasSubject && !isStacked ? leastTableHeight(parts) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
@@ -383,8 +383,8 @@ function leastHeight(
 }
 
 /**
- * Returns the least height of the resolved-ts view (tide). A safe ts adds a second level and the line of stale reads, and locks need room
- * above the level.
+ * Returns the least height of the resolved-ts view. A safe ts adds a second level and the line of stale reads, and locks need room above
+ * the resolved ts.
  */
 function leastTideHeight({ showsReads = false, hasLocks = false }: StageParts): number {
   if (showsReads) return 2 * TIDE_LEAST_PX;
@@ -393,7 +393,7 @@ function leastTideHeight({ showsReads = false, hasLocks = false }: StageParts): 
 
 export type KeyRowsLayout = ReturnType<typeof layoutPresent<unknown>>;
 
-/** The rows on the key axis, and the two heights that a chart beside them lines up with. */
+/** Lays out the rows that span the key axis. Also returns the heights that a chart beside them lines up with. */
 function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts: StageParts) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, headerH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } =
@@ -531,7 +531,7 @@ function bandsOf<S>(
   });
 }
 
-/** How far above a chart beside the stage its title is centred: on the line of the Regions' names, even where those are hidden. */
+/** Returns how far above the chart its title is centred, in pixels: level with the Regions' names, even if those are hidden. */
 export function chartTitleOffset({ unit }: StageLayout): number {
   return Math.round(Math.max(22, 32 * unit)) / 2;
 }

@@ -28,8 +28,8 @@ interface Props {
 }
 
 /**
- * A row of buttons for the likeliest actions, beside the clicked element. Unlike a menu it leaves the focus where it is, and the next click
- * may go to a main action button (verb).
+ * A popover of buttons for the likeliest actions, beside the clicked element. Unlike a menu it leaves the focus where it is, and the next
+ * click may go to one of the main action buttons.
  */
 export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   const page = usePage();

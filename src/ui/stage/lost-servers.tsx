@@ -9,7 +9,7 @@ import { rectStyle, StageButton, type RowProps } from './stage-button.tsx';
 /** The width kept free for the view switch at the end of the row. */
 const SWITCH_PX = 190;
 
-/** After a disaster: the upstream servers in one row, and the target. */
+/** Draws the dead upstream servers in one row after a disaster, and below them the changefeed's target. */
 export function LostServers({ box, ...props }: RowProps & { box: Rect }) {
   const { frame, layout } = props;
   const servers = frame.processes.filter(

@@ -14,7 +14,10 @@ const GAP_WORDS_PX = 240;
 /** The width of the button that restarts a capture. */
 const MEND_PX = 90;
 
-/** Returns the captures' lanes in which notes may be placed: those below the resolved-ts view (tide), or those of the picture of spans. */
+/**
+ * Returns the captures' rows in which notes about faults and timers may be placed: those below the resolved-ts view, or those of the
+ * picture of spans.
+ */
 export function noteLanesOf(props: RowProps): NoteLane[] {
   const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;

@@ -19,7 +19,7 @@ export function paintBins(context: PaintContext): void {
   const bins = axis.columns.filter(({ isBin }) => isBin);
   if (bins.length === 0) return;
   const regions = regionsById(frame.regions);
-  // A row that leads its even share of a bin is two thirds dark.
+  // A row of stores that leads its even share of a bin's Regions is painted two thirds dark.
   const rows = layout.bands.reduce((sum, { lines }) => sum + lines.length, 0);
   const asleep = hibernatingRegions(frame.peers);
   for (const { stores, cellY, cellH } of layout.bands.flatMap(({ lines }) => lines)) {

@@ -9,7 +9,7 @@ import { withOpacity, horizontalLine, stroke, tracePath, widthOf, drawText } fro
 import type { PaintContext } from './scene.ts';
 import { cellExtentOf } from './key-axis.ts';
 
-/** With more columns than this, only the chosen Region shows its heartbeats. */
+/** With more Region columns than this, only the chosen Region shows its heartbeats. */
 const QUIET_ABOVE = 12;
 /** Beyond this many arrows, only the chosen Region's messages are painted: more would be noise. */
 const ARROWS_MAX = 60;

@@ -66,7 +66,7 @@ export function paintFollowedWrite(context: PaintContext, tideY: number | null):
   if (has(followed.committedAt)) reach = middle(lines.at(-1));
   if (has(followed.answeredAt)) reach = tideY ?? reach;
   const solid = { colour: colours.accent, width: 2 };
-  // The header's name of the Region stays readable.
+  // Interrupt the write's line at the header, so that the Region's name stays readable.
   verticalLine(context, x, top, Math.min(reach, layout.header.y + 4), solid);
   const below = layout.header.y + layout.header.h - 4;
   if (reach > below) verticalLine(context, x, below, reach, solid);

@@ -15,7 +15,7 @@ import type { TxnDrawOptions, DrawnTxn } from '../subjects/transactions.ts';
 import type { Composition } from '../state/composition.ts';
 import type { Rect } from '../base/geometry.ts';
 
-/** The stage's state as React computes it, a few times a second. The canvas adds the animated parts. */
+/** The cluster diagram's state as React computes it, a few times a second. The canvas adds the animated parts. */
 export interface Scene extends Composition {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
@@ -27,7 +27,7 @@ export interface Scene extends Composition {
   readonly readLocks?: readonly Lock[] | undefined;
   /** The transactions to draw; absent in a run without transactions. */
   readonly txns?: TxnScene | undefined;
-  /** True if the latest episode is recent enough for its effects to be highlighted. */
+  /** True if the latest commands are recent enough for their effects to be highlighted. */
   readonly isMarked: boolean;
   /** True if cells show their term, commit index and election timer, and the resolved-ts view (tide) shows locks and the newest writes. */
   readonly hasDetail: boolean;
@@ -43,14 +43,14 @@ export interface TxnScene extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'n
   readonly atTarget: string | null;
 }
 
-/** Everything that a painter of the stage needs for one picture. */
+/** Everything that a function needs to paint one frame of the cluster diagram or its chart. */
 export interface PaintContext extends Scene, Pen {
   readonly state: UiState;
   readonly frame: Frame;
   readonly now: SimTime;
-  /** Painters note here where they have put the parts that a lesson can point at. */
+  /** The boxes of the painted parts that a lesson can point at. Paint functions append to this list. */
   readonly parts: [EntityRef, Rect][];
-  /** The speed at this moment, slow motion included. */
+  /** The playback speed at this moment, slow motion included. */
   readonly rate: number;
 }
 
@@ -61,10 +61,10 @@ export function lagCurveOf(
   return lags?.find((curve) => curve.changefeed === changefeed);
 }
 
-/** Returns the worst lag of the shown changefeed in µs, while the episode that caused it is highlighted; else null. */
+/** Returns the worst lag of the shown changefeed in µs, while the commands that caused it are highlighted; else null. */
 export function worstLagOf({ state, narrative, isMarked, changefeed, now }: PaintContext): number | null {
   const { experiment } = state;
-  // After a seek back, the experiment has results from beyond the playhead, which must not be shown yet.
+  // After a seek back, the measured effects come from beyond the playhead, and must not be shown yet.
   const effect =
     isMarked && narrative.compares && experiment !== null && now >= (experiment.closedAt ?? Infinity)
       ? effectOn(experiment, 'lag', changefeed)

@@ -35,7 +35,7 @@ interface SpotProps {
   readonly state?: string | undefined;
   readonly isLit?: boolean;
   readonly isPreviewed?: boolean;
-  /** The stage is one stop of the Tab key; the arrow keys move within it. */
+  /** True for the element that the Tab key reaches. The arrow keys move the focus to the others in the cluster diagram. */
   readonly isTabStop?: boolean;
   /** True if the first click opens the element's menu, because no main action button (verb) works on the element. */
   readonly opensAtOnce?: boolean;
@@ -46,7 +46,7 @@ interface SpotProps {
 }
 
 /**
- * A selectable element of the stage. A click selects it as the target of the action buttons (verbs), and a second click opens its menu of
+ * A selectable element of the cluster diagram. A click selects it as the target of the action buttons, and a second click opens its menu of
  * all actions.
  */
 export function StageButton({ box, ...props }: SpotProps) {

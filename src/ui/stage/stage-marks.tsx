@@ -30,7 +30,7 @@ const KEY_WITH_STRIPES_PX = 330;
 /** The size kept free for the button that reconnects a zone. */
 const RECONNECT_PX = { w: 160, h: 22 };
 
-/** The stage's marks outside the cells: an open Raft log, faults, and the timers of processes that have no cell. */
+/** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
 export function StageMarks(props: RowProps) {
   const { layout, axis, frame, state } = props;
   const withIds = useRealIds();

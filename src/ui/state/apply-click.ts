@@ -12,8 +12,9 @@ import type { UiState } from './store.ts';
 import { isInDetailMode } from './tools.ts';
 
 /**
- * Carries out an action that the user clicked. With the dock closed this drops the rest of the story's script, which would confound the
- * result, and plays the run. One undo brings the script back. An imported cluster keeps its script, which is the operator's plan.
+ * Carries out an action that the user clicked. With the tool panel closed, this drops the story's remaining scripted commands, which would
+ * confound the result, and plays the run. One undo brings them back. An imported cluster keeps its scripted commands, which are the
+ * operator's plan.
  */
 export async function applyClick(
   controller: Controller,
@@ -46,7 +47,7 @@ export async function applyClickActions(
   ]);
 }
 
-/** Adds a visitor's action to the script, and does not start the run. */
+/** Adds a user's action to the run's commands, keeps the scripted ones, and does not start playback. */
 export function actInScript(
   controller: Controller,
   action: Action,

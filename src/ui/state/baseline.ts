@@ -14,8 +14,8 @@ import { pointedPane } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
 /**
- * The cores needed to compute the baseline during a long seek. With fewer, the seek needs the processor: the page, its JIT compiler and its
- * garbage collector need some too.
+ * The number of CPU cores needed to compute the baseline run during a long seek. With fewer, the seek needs the processor: the page, its
+ * JIT compiler and its garbage collector need some too.
  */
 const CORES_FOR_BOTH = 4;
 /**
@@ -39,7 +39,7 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly headsFor: SimTime | null;
 };
 
-/** True if the page can show the baseline. In a lesson, only the chart and the traffic ribbons can. */
+/** True if the page can show the baseline run. In a lesson, only the chart and the drawing of cross-zone traffic can. */
 function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
   const lesson = openLessonOf(state);
   if (lesson === null || pointedPane(state) === 'chart') return true;
@@ -57,7 +57,7 @@ function wantedBy(state: UiState): Wanted | null {
   const { scenario, commands, shown, episode, cursor, phase, pendingSeek } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
-  // While a trade-off is open, only the picture of follower replication needs a baseline.
+  // While a trade-off plot is open, only the picture of follower replication needs a baseline run.
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
   // The undo design's metrics, which are about a disaster, are measured from time 0 and not from a click.
@@ -72,7 +72,10 @@ function isSame(a: Wanted | null, b: Wanted | null): boolean {
   );
 }
 
-/** Keeps a design's baseline at the moment that the page shows, in a worker of its own, and measures both runs there. */
+/**
+ * Keeps the baseline run, which the open run is compared with, at the moment that the page shows, in a worker of its own, and measures both
+ * runs there.
+ */
 export class BaselineTracker {
   private done: Wanted | null = null;
   /** The commands of the run whose baseline is loaded in the spare engine. */

@@ -29,17 +29,20 @@ export function defaultWindowUs({ scenario }: Known): number {
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
 }
 
-/** True if the chart shows the whole run: on request, or at a story's ending, unless the run has gone on long after its story. */
+/** True if the chart shows the whole run: on request, or once a story has played to its end, unless the run has gone on long after that. */
 function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): boolean {
   return showsWholeRun || (hasStoryEnded && (frame?.run !== 'running' || now <= SERIES_US));
 }
 
-/** Returns until when the stage and the chart highlight an episode: for a while after its closing sentence. */
+/**
+ * Returns the time until which the effects of the latest commands are highlighted: a default chart window after their measurement has
+ * closed.
+ */
 export function highlightedUntil(known: Known): SimTime {
   return (known.experiment?.closedAt ?? Infinity) + defaultWindowUs(known);
 }
 
-/** Returns how much past time the chart shows. The window grows to keep an episode in sight, and shrinks back afterwards. */
+/** Returns how much past time the chart shows. The window grows to keep the latest commands in sight, and shrinks back afterwards. */
 export function pastShownUs(known: Known, now: SimTime): number {
   if (known.zoom !== null) return known.zoom.to - known.zoom.from;
   const usual = defaultWindowUs(known);

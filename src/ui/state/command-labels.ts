@@ -30,7 +30,7 @@ export function commandLabel(command: ScenarioCommand, all: Commands): string {
   return params.ok ? tell(kind.value.says(params.value)) : describeCommand(command);
 }
 
-/** Returns the stage's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */
+/** Returns the page's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */
 function renamed(command: ScenarioCommand): string | null {
   const words = say.commands;
   if (command.do === 'transferLeader') return words.moveLeader(command.region, command.store);
@@ -49,7 +49,7 @@ export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime):
   return next === undefined ? say.lesson.go : commandLabel(next, commands);
 }
 
-/** Describes what a branch does that the present run does not. */
+/** Describes what an abandoned list of commands (a branch) does that the present run does not. */
 export function describeBranch(branch: Branch, now: Commands): string {
   const own = firstBranchCommand(branch, now);
   return own === null

@@ -17,7 +17,7 @@ import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
 import { drawnStop } from './lesson.ts';
 
-/** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
+/** What the story view shows now: its panes, its picture and its changefeed. */
 export interface Composition {
   readonly staging: StoryDisplayOptions;
   readonly subject: Subject;
@@ -25,8 +25,8 @@ export interface Composition {
   /** True if the run has a changefeed at any time, so that the stage's layout does not change when one is created. */
   readonly hasChangefeed: boolean;
   /**
-   * The story's own view, which the switch offers beside the sorter and the plain stage. A board replaces the whole stage; the others
-   * replace its resolved-ts view (tide).
+   * The view that is specific to this story, which a switch offers beside the sorter and the plain cluster diagram. `board` replaces the
+   * whole diagram; the others replace only its resolved-ts view.
    */
   readonly own: 'board' | 'picture' | 'reads' | null;
   readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
@@ -47,7 +47,7 @@ export function effectiveStaging(state: Pick<UiState, 'lesson'>, scenario: Scena
   return { ...displayOptionsOf(scenario), ...panesOf(state) };
 }
 
-/** Returns the initial view of the stage: the one that the lesson in `state` chooses, else the story's. */
+/** Returns the view that a run opens with: the one that the lesson in `state` chooses, else the story's. */
 export function initialStageView(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
   return (state && panesOf(state))?.view ?? (scenario && displayOptionsOf(scenario).view) ?? 'own';
 }
@@ -123,7 +123,7 @@ function showsDisaster({ is }: Subject, frame: Frame | null): boolean {
   return is === 'histories' && frame !== null && isUpstreamLost(frame);
 }
 
-/** The design whose verbs, chart and table the page shows. */
+/** Returns the design whose action buttons, chart and table the page shows. */
 export function shownDesign({ scenario, opening }: UiState): DesignId | null {
   return designOf(opening?.scenario ?? scenario);
 }
@@ -155,13 +155,13 @@ function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: 
   if (embed !== 'picture') return ['verbs'];
   const around: Pane[] = ['verbs', 'chart', 'switch'];
   if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
-  // Any other subject of a story is drawn in the cluster's rows, so those rows stay.
+  // If the story has no separate picture, its topic is drawn in the cluster's rows, so those rows stay.
   return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
 }
 
 /**
- * Returns the panes that a phone hides. A tool or a trade-off replaces the chart. While a lesson points at the chart, the servers are
- * hidden to make room.
+ * Returns the panes that a phone hides. An open tool or a trade-off plot replaces the chart. While a lesson points at the chart, the
+ * servers are hidden to make room.
  */
 function hiddenOnPhone(state: UiState): readonly Pane[] {
   if (state.tool !== null) return ['chart', 'verbs'];

@@ -7,16 +7,16 @@ import { isImported } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
 
 /**
- * Returns when a click extends the run. In the builder, which sets the length itself, and in a rehearsal, whose result comes at its end,
- * only if the run has ended.
+ * Returns when a click extends the run's end time. In the scenario builder, which sets the length itself, and in an imported cluster, whose
+ * result comes at its end, a click does so only if the run has ended.
  */
 export function continueModeOf({ screen, scenario }: UiState): ClickMode['continues'] {
   return screen.kind === 'builder' || isImported(scenario) ? 'if-ended' : 'always';
 }
 
 /**
- * True if the commands ahead are an author's work, which no click may discard: the author has issued them, or written captions about them.
- * False in a lesson, since Back to the lesson restores the commands.
+ * True if the commands after the playhead are an author's work, which no click may discard: the author has issued them, or written captions
+ * about them. False in a lesson, since its "Back to the lesson" button restores the commands.
  */
 export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cursor }: UiState): boolean {
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];
@@ -28,8 +28,8 @@ export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cu
 }
 
 /**
- * Returns the scenario with an end time for a tool that runs it to its end. A continued run then includes the clicks after its story's end,
- * and `moment`.
+ * Returns the scenario with an end time for running it without playback. If the user has continued the run, that time covers the clicks
+ * after the story's end, and `moment`.
  */
 export function withBatchEnd(scenario: ScenarioDoc, moment: SimTime | null = null): ScenarioDoc {
   return { ...scenario, untilUs: headlessEndOf(scenario, moment) };

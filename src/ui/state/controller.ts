@@ -457,7 +457,7 @@ export class Controller {
     return this.turns.settled();
   }
 
-  /** Resolves when nothing is being asked of the engine. A large run that plays never gets there, so then the wait is bounded. */
+  /** Resolves when nothing is being asked of the engine. A large run that is playing is never idle, so during playback the wait is bounded. */
   async idle(): Promise<void> {
     const { host } = this.parts;
     const patientUntil = host.now() + IDLE_WAIT_MS;

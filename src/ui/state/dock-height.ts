@@ -3,15 +3,18 @@ import type { Size } from '../base/geometry.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiStore } from './store.ts';
 
-/** The height of the closed dock, and of an open dock's row of tabs. */
+/** The height in pixels of the closed tool panel (dock), and of an open one's row of tabs. */
 export const BAR_PX = 44;
 const USUAL_PX = 268;
 const LEAST_PX = 170;
-/** The height that the dock never covers: the header, the sentence, its steps and the playback controls. On a phone, also the zones. */
+/** The height that the tool panel (dock) never covers: the header, the narration and the playback controls. On a phone, also the zones. */
 const KEPT_PX = { wide: 216, phone: 400 };
 const KEY = 'raftide.dock';
 
-/** Returns the height of the open dock in a window, and the limits for dragging it. `wished` is null until the user has dragged it. */
+/**
+ * Returns the height of the open tool panel (dock) in a window, and the limits for dragging it. `wished` is null until the user has dragged
+ * it.
+ */
 export function dockHeights(wished: number | null, { w, h }: Size) {
   const isPhone = w <= PHONE_PX;
   const max = Math.max(LEAST_PX, h - (isPhone ? KEPT_PX.phone : KEPT_PX.wide));
@@ -24,7 +27,7 @@ export function storedDockHeight(): number | null {
   return px > 0 ? px : null;
 }
 
-/** Sets and saves the dock's height. Null restores the default. */
+/** Sets and saves the height of the tool panel (dock). Null restores the default. */
 export function resizeDock(store: UiStore, px: number | null): void {
   store.setState({ dockPx: px });
   browserStorage.set(KEY, String(px ?? ''));

@@ -6,14 +6,14 @@ import type { SimTime } from '../../model/time.ts';
 const VISIBLE_MS = 460;
 /** With reduced motion, a message arrow stands still for this many real milliseconds, so that it can be read. */
 const STANDING_MS = 1_100;
-/** How much message history is needed to find what each column shows, in multiples of an arrow's display time. */
+/** How far back delivered messages are fetched to draw the arrows, in multiples of an arrow's display time. */
 export const HISTORY_ARROW_DURATIONS = 5;
 /** Requests sent within this time count as one broadcast: a leader sends to all its followers in one iteration of its loop. */
 const TOGETHER_US = 300;
 
 export type MessageKind = 'vote' | 'append' | 'heartbeat';
 
-/** A message that the engine sent, as it is drawn now. */
+/** A Raft message as it is drawn now: an arrow with its progress. */
 export interface Arrow extends RaftMessageRow {
   /** From 0 to 1 while the message is in flight. Above 1 it has arrived, and fades until 2. */
   readonly progress: number;

@@ -7,7 +7,7 @@ import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { withTool } from './tools.ts';
 
-/** True if a waterfall chart can be opened. It needs the dock, which a lesson's frame and the screen of a broken rule lack. */
+/** True if a waterfall chart can be opened. It needs the tool panel, which lessons and the screen that explains a broken rule lack. */
 export function canOpenWaterfall(state: UiState): boolean {
   return openLessonOf(state) === null && brokenRuleOf(state.screen) === null;
 }

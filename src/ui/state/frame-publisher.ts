@@ -46,7 +46,7 @@ export class FramePublisher {
       keyframeAt,
       marks,
       tryNext,
-      // Set the note only when it changes, so that a dismissed note does not reappear.
+      // Set the warning that the run differs from its link only when it changes, so that a dismissed warning does not reappear.
       ...(differsFrom === known ? {} : { differsFrom, linkNote: differsFrom }),
     }));
   }

@@ -12,7 +12,10 @@ import type { RunStore } from './run-store.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
-/** A run that waits for its reader at each stop. It outlasts any change to the run, so that the reader can come back to it. */
+/**
+ * A lesson: a run that pauses at a series of stops, each with a sentence to read. The lesson outlasts any change to the run, so that the
+ * user can come back to it.
+ */
 export interface Lesson {
   readonly run: ScenarioDoc;
   /** The lesson's stops. A stop that waits for an event must be one of the run's captions. */
@@ -24,7 +27,7 @@ export interface Lesson {
    * buttons name.
    */
   readonly isFromCaptions: boolean;
-  /** True while the lesson's frame is shown; false after Show everything. */
+  /** True while the lesson is shown; false once the user has left it for the full interface. */
   readonly isOpen: boolean;
   /** The index of the stop whose sentence is shown, from 0. */
   readonly index: number;
@@ -33,23 +36,26 @@ export interface Lesson {
    * for a link's time is looked for.
    */
   readonly move: { readonly to: number; readonly isUnsure?: true } | null;
-  /** A token for the newest press of a Your turn switch, compared by identity; null while the run rests at its stop. */
+  /**
+   * A token for the user's newest press of one of the lesson's "Your turn" switches, compared by identity; null while the run rests at its
+   * stop.
+   */
   readonly press: object | null;
   readonly pace: readonly SpeedRange[];
   readonly question?: Question;
   /** True while the lesson's question is shown instead of the stop's sentence. */
   readonly isAsking: boolean;
-  /** The option that the reader chose, until they leave the stop that reveals the answer. */
+  /** The answer that the user chose for the lesson's question, until they leave the stop that reveals the right one. */
   readonly guess: string | null;
   /** The view choices that the lesson's author had made. */
   readonly chosen?: PartialChoices;
   /** True if the lesson is a design's last step, whose last button opens the full page. */
   readonly endsPath?: boolean;
-  /** The lesson that follows. Its run is computed while this one rests. */
+  /** The lesson that follows. Its run is precomputed while this lesson is paused at a stop. */
   readonly next?: Lesson;
-  /** True for the lesson Explain this screen, which has its own address, and ends by handing its run to the reader. */
+  /** True for the lesson "Explain this screen", which has its own address, and ends by handing its run to the user. */
   readonly explainsScreen?: boolean;
-  /** Reopens the run that the reader left for this lesson. */
+  /** Reopens the run that the user left for this lesson. */
   readonly returnToRun?: () => void;
 }
 
@@ -128,12 +134,12 @@ export function drawnStop(lesson: Lesson): TimedStop | undefined {
   return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];
 }
 
-/** Returns the lesson if its frame fills the screen; null if the story view is shown instead. */
+/** Returns the lesson if it is on screen; null if the full story view is shown instead. */
 export function openLessonOf({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
   return lesson?.isOpen === true ? lesson : null;
 }
 
-/** True if the reader has pressed a Your turn switch, and the run plays on inside the lesson's frame. */
+/** True if the user has pressed a lesson's "Your turn" switch, and the run plays on inside the lesson. */
 export function isReadersTurn({ lesson }: Pick<UiState, 'lesson'>): boolean {
   return lesson !== null && lesson.press !== null;
 }
@@ -142,7 +148,10 @@ export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<
   store.setState(({ lesson }) => ({ lesson: lesson && { ...lesson, ...change } }));
 }
 
-/** Returns the lesson closed at time `at`, as after Show everything. Back to the lesson then leads to the last stop up to that time. */
+/**
+ * Returns the lesson closed at time `at`, so that the full interface is shown. Returning to the lesson then leads to the last stop up to
+ * that time.
+ */
 export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
   const index = Math.max(
     0,
@@ -151,7 +160,7 @@ export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
   return { ...lesson, isOpen: false, move: null, index };
 }
 
-/** Closes the lesson's frame and shows the full story view. A lesson that was playing to its next stop pauses where it is. */
+/** Closes the lesson and shows the full story view. A lesson that was playing to its next stop pauses where it is. */
 export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): void {
   const { lesson, playing } = store.getState();
   if (lesson?.isOpen !== true) return;
@@ -165,7 +174,7 @@ export function isRunUnchanged(run: ScenarioDoc, { scenario, commands }: UiState
   return scenario === run && samePlain(commands, run.commands);
 }
 
-/** Closes the lesson's frame if the user plays, seeks or acts by other means, since a lesson's sentence is true only at its stop. */
+/** Closes the lesson if the user plays, seeks or acts by other means, since a lesson's sentence is true only at its stop. */
 export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   const state = store.getState();
   const { lesson } = state;

@@ -5,7 +5,7 @@ import { withBrokenRule, withHunt } from './screen.ts';
 import type { BuilderStart, HuntRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
-/** Opens the scenario builder. The link back to a hunt is cleared, since it belongs to the story that is left. */
+/** Opens the scenario builder. The link back to the search for a failing run is cleared, since it belongs to the story that is left. */
 export function openBuilder(store: UiStore, from: BuilderStart): void {
   store.setState({
     screen: { kind: 'builder', from },
@@ -24,7 +24,7 @@ export function openLayouts(store: UiStore, request: LayoutsRequest | null = nul
   });
 }
 
-/** Opens the comparison of layouts, with the open scenario beside the two presets that differ most. */
+/** Opens the comparison of cluster layouts, with the open scenario beside the three-zone and three-city presets. */
 export async function tryEveryFailure({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
   openLayouts(store, { of: [await engine.document(), 'three-zones', 'three-cities'], load: 'txn' });
 }
@@ -33,7 +33,7 @@ export function openHunt(store: UiStore, request: HuntRequest): void {
   store.setState(({ screen }) => ({ screen: withHunt(screen, request), dialog: null }));
 }
 
-/** Starts a hunt for violations in the open scenario, including all its commands so far. */
+/** Starts a search for violations in the open scenario, including all its commands so far. */
 export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<void> {
   openHunt(store, { scenario: withBatchEnd(await engine.document()) });
 }

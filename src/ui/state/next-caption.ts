@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Controller } from './controller.ts';
 import { narrate } from '../narration/narrate.ts';
 
-/** The stride of the search for the next sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
+/** The step of the search for the next narrated sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
 const STRIDE_US = 1_700_000;
 /** The search for the next sentence gives up after this many strides: a minute of most stories. */
 const STRIDES_MAX = 80;

@@ -2,7 +2,7 @@ import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { PAUSED } from './playback.ts';
 import type { TradeOff, TradeOffServices } from './trade-off.ts';
 
-/** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is on the stage. */
+/** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is shown. */
 export async function openTradeOff(
   parts: TradeOffServices,
   { vary = '', point, at = null }: Partial<Viewpoint> = {},

@@ -16,7 +16,7 @@ export function resultLabel(outcome: Outcome): string {
   return result === 'ok' ? words.ok(safety.judged) : words.results[result];
 }
 
-/** Returns the wait that the badge shows while the result is still ok. The result is as slow to change as a final verdict. */
+/** Returns the wait to show on the run's status badge while the result is still ok, since a short wait does not change the result. */
 export function badgeWait(outcome: Outcome): Wait | undefined {
   return outcome.result === 'ok' ? waitsOf(outcome)[0] : undefined;
 }

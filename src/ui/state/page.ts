@@ -25,7 +25,7 @@ export interface Page {
   readonly engine: EngineCalls;
   /** Starts another engine in its own worker, for runs other than the open one. It is closed at the latest when `owner` is aborted. */
   startSpareEngine(owner: AbortSignal): SpareEngine;
-  /** Starts a worker for the runs of a hunt, a layout or a trade-off. The caller closes it. */
+  /** Starts a worker for batches of runs: a search for a failing run, a comparison of layouts, or a trade-off plot. The caller closes it. */
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
   /** Opens SQLite, which is fetched on demand, with the rows of a simulated database. The caller closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
@@ -33,7 +33,7 @@ export interface Page {
   /** Opens the lesson about the first screen. */
   explainScreen(): void;
   openStory(id: string): void;
-  /** Opens an address of this page. Unlike a followed link, it leaves the history of an embed's host alone. */
+  /** Opens an address of this page. Unlike following a link, this adds nothing to the browser history of a page that embeds this one. */
   openFragment(fragment: string): void;
   /** Opens a scenario and plays it from the start. With a `viewpoint`, it opens paused at that moment unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
@@ -61,14 +61,14 @@ export interface Page {
   crashed(error: unknown): void;
 }
 
-/** Returns the link that Copy link gives, from `#` on. */
+/** Returns the link that the "Copy link" button copies, from `#` on. */
 export async function copiedLink({
   controller,
   engine,
   store,
 }: Pick<Page, 'controller' | 'engine' | 'store'>): Promise<Result<string>> {
   await controller.retelling;
-  // During Your turn, link to the run with the reader's commands, although a reload returns to the lesson's stop.
+  // While the user is acting inside a lesson, link to the run with their commands, although a reload returns to the lesson's stop.
   const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
   return step === null
     ? makeLink(engine, store)
@@ -89,7 +89,7 @@ export async function makeLink(
     scenario.commands,
     store.getState().original ?? (await fetchOriginal(scenario)),
   );
-  // The link gets no fingerprint if the engine has crashed, or in a trade-off, where the engine holds another run.
+  // The link gets no fingerprint if the engine has crashed, or while a trade-off plot is open, when the engine holds another run.
   const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
   return writeAddress(runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print));
 }

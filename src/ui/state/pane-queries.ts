@@ -255,7 +255,10 @@ export class PaneQueries {
   }
 }
 
-/** Returns the Region whose Raft log to open: the user's choice, else the story's subject, else the one that explains the oldest wait. */
+/**
+ * Returns the Region whose Raft log to open: the user's choice, else the one that the story or lesson is about, else one whose log explains
+ * a wait.
+ */
 function logToOpen(state: UiState): Omit<OpenLog, 'records'> | null {
   const { scenario, frame, pinnedLog, openLog, cursor, playing, rate } = state;
   if (scenario === null || frame === null || (isImported(scenario) && pinnedLog === null)) return null;

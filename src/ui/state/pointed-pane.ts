@@ -2,7 +2,7 @@ import type { Pane } from '../../scenario/library/staging.ts';
 import { drawnStop } from './lesson.ts';
 import type { UiState } from './store.ts';
 
-/** Maps references to the pane of the plain stage that draws them. The first match counts. */
+/** Maps entity references to the pane of the cluster diagram that draws them. The first match counts. */
 const PANES: readonly (readonly [RegExp, Pane])[] = [
   [/^(stage:(chart|lag)$|chart:)/, 'chart'],
   [/^(stage:tide|tide:)/, 'tide'],
@@ -11,7 +11,10 @@ const PANES: readonly (readonly [RegExp, Pane])[] = [
   [/^(process|capture|changefeed|table):/, 'sink'],
 ];
 
-/** Returns the pane of the stage that the open lesson's stop points at; null if the stop points into a picture, or at nothing. */
+/**
+ * Returns the pane of the cluster diagram that the open lesson's stop points at; null if the stop points into a story's own picture, or at
+ * nothing.
+ */
 export function pointedPane({ lesson }: Pick<UiState, 'lesson'>): Pane | null {
   const points = lesson?.isOpen === true ? (drawnStop(lesson)?.points ?? '') : '';
   return PANES.find(([pattern]) => pattern.test(points))?.[1] ?? null;

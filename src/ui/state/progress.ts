@@ -24,21 +24,21 @@ export function isFinished(part: Part): boolean {
   return [...names, ...covered].includes(nameOf(part));
 }
 
-/** The first unfinished step of these paths. */
+/** Returns the first lesson that the user has not finished in these series of lessons (paths). */
 export function nextStep(paths: readonly PathId[] = PATH_IDS): PathStepRef | undefined {
   return paths.flatMap(stepsOf).find((step) => !isFinished(step));
 }
 
 /**
- * Returns the step that follows a path's ending: the first of the next path or, after the last path, the first unfinished step of the
- * others.
+ * Returns the lesson that follows a series of lessons (path): the first of the next series or, after the last series, the first unfinished
+ * lesson of the others.
  */
 export function stepAfter(path: PathId): PathStepRef | undefined {
   const design = PATH_IDS[PATH_IDS.indexOf(path) + 1];
   return design === undefined ? nextStep(PATH_IDS.slice(0, -1)) : { design, step: 1 };
 }
 
-/** Returns the path to suggest after a design's trade-off, if the reader has finished that design's path, which the trade-off follows. */
+/** Returns the series of lessons (path) to suggest below a design's trade-off plot, if the user has finished that design's last lesson. */
 export function lessonAfterTradeOff({ tradeOff, scenario }: UiState): PathId | undefined {
   const design = tradeOff === null ? undefined : designOfStory(scenario?.id ?? '');
   return design !== undefined && stepsOf(design).slice(-1).every(isFinished)

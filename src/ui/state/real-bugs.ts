@@ -12,7 +12,7 @@ export interface RealBug {
   readonly rule: RuleSpec | null;
 }
 
-/** The stories of real bugs, in the order of the gallery's list and of Next bug. Those with a rule to break come first. */
+/** The stories of real bugs, in the order in which the gallery lists them. Those that show their bug when a rule is switched off come first. */
 export const REAL_BUGS: readonly RealBug[] = CATALOGUE.flatMap(({ id }) => {
   const reports = bugsOf(id).flatMap((bug) => bug.reports);
   return reports.length === 0 ? [] : [{ story: id, reports, rule: ruleOf(id) }];

@@ -23,21 +23,27 @@ export async function rerun(
   return loaded.ok;
 }
 
-/** Long enough for a restarted process to catch up, on fast timers. */
+/** Long enough for a restarted process to catch up, with the shortened (non-production) timeouts. */
 const SETTLED_US = 3 * US_PER_S;
 
-/** For a scenario made by a switch of timers: the idle time that the switch skipped at `at`. Switching back adds that time again. */
+/**
+ * For a scenario made by switching between shortened and production timeouts: the idle time that the switch skipped at `at`. Switching back
+ * adds that time again.
+ */
 const skipped = new WeakMap<ScenarioDoc, { readonly at: SimTime; readonly us: number }>();
 
-/** Returns when the last command has shown its cost. A switch to production timers, which take ten times as long to compute, stops there. */
+/**
+ * Returns the time by which the run has settled after its last command. A switch to production timeouts, which take ten times as long to
+ * compute, stops there.
+ */
 function quietFrom(scenario: ScenarioDoc, now: SimTime): SimTime {
   const past = scenario.commands.filter(({ at }) => at <= now);
   return Math.max(expectedAnswerAt(past, scenario), (past.at(-1)?.at ?? 0) + SETTLED_US);
 }
 
 /**
- * Runs the scenario again on other timers, up to the matching moment. The undo history is cleared, since its commands have times for the
- * old timers.
+ * Runs the scenario again with shortened or production timeouts, up to the matching moment. The undo history is cleared, since its commands
+ * have times for the old timeouts.
  */
 export async function switchTimers(controller: Controller, timers: Timers): Promise<void> {
   const loaded = await controller.reopen(async (state, now) => {

@@ -14,8 +14,9 @@ export function ruleOf(story: string): RuleSpec | null {
 }
 
 /**
- * Returns the rule whose breaking the open run offers to explain; null if there is none. A story is known to show its own rule. For any
- * other run that is broken, or lacks a rule, returns `WHY_IT_BROKE`: experiments must find out which rule matters.
+ * Returns the safety rule for which the page offers to explain what breaks without it; null if there is none. A story is known to show its
+ * own rule. For any other run that has a violation, or has a rule switched off, returns `WHY_IT_BROKE`: further runs must find out which
+ * rule matters.
  */
 export function ruleToExplain({
   scenario,
@@ -46,7 +47,7 @@ export function ruleToReturnTo({
   return scenario === null || ruleLeft === null || ruleHolds(scenario.rules, ruleLeft) ? null : ruleLeft;
 }
 
-/** Returns the rule with this id, if a check guards it; else null. A rule without a story of its own is broken in the open run. */
+/** Returns the safety rule with this id, if some check detects its absence; else null. */
 export function ruleById(id: string): RuleSpec | null {
   return GUARDED_RULES.find((rule) => rule.id === id) ?? null;
 }

@@ -40,7 +40,7 @@ export interface Toast {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
-  /** The design to whose How it works path the toast links, after its text. */
+  /** The design whose "How it works" lessons the toast links to, after its text. */
   readonly leadsTo?: DesignId | undefined;
 }
 
@@ -113,7 +113,7 @@ export interface RunState extends Choices {
   readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
   readonly original: OriginalScenario | null;
-  /** The trace records from which the story's subject is drawn. */
+  /** The trace records from which the story's own picture is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
   readonly openLog: OpenLog | null;
   /** The time from which the story view narrates the run from its trace; null until `original` is known. */
@@ -122,7 +122,7 @@ export interface RunState extends Choices {
   readonly captionTimes: CaptionTimes | null;
   /** The commands that the story view's sentence is about. `experiment` compares the run with and without them. */
   readonly episode: Episode | null;
-  /** The episode that a script waits for. It is narrated to its end, even if the story's next command comes first. */
+  /** A group of commands that stays the topic of the narration until its effects are measured, even if the story's next command comes first. */
   readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
@@ -131,7 +131,7 @@ export interface RunState extends Choices {
   /** The name or start ts of the transaction that was selected last. It stays followed while other entities are selected. */
   readonly followedTxn: string | null;
   readonly txnLives: readonly TxnTimeline[];
-  /** A script's caption, shown in place of the page's sentence. */
+  /** A caption set by a demo script, shown in place of the page's own narration. */
   readonly ownCaption: string | null;
   /** The action of the button that was just clicked, until the engine has answered. */
   readonly clicked: Action | null;
@@ -141,8 +141,8 @@ export interface RunState extends Choices {
   readonly arrows: readonly ArrowHitArea[];
   readonly openArrow: string | null;
   /**
-   * The time ranges in which the run plays slower or faster than `rate`. `skipped` is true if the user has turned those off for this
-   * episode.
+   * The time ranges in which the run plays slower or faster than `rate`. `skipped` is true if the user has turned those off for the
+   * commands being narrated.
    */
   readonly pace: readonly SpeedRange[];
   readonly skipped: boolean;

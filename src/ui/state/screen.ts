@@ -2,20 +2,26 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
 
-/** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
+/** Where to search for a failing run: with one rule off, in one scenario, or in randomly generated scenarios and races. */
 export type HuntRequest =
   | { readonly rule: string }
-  /** A hunt in one scenario. With `brokenRule`, the scenario is the failing run of the screen Now break it, and need not be the open run. */
+  /** A search in one scenario. With `brokenRule`, the scenario is the failing run shown for that rule, and need not be the open run. */
   | { readonly scenario: ScenarioDoc; readonly brokenRule?: string | undefined }
   | { readonly drawn: true };
 
-/** A hunt's progress is kept per request object, so sharing this one lets a visitor leave the hunt and resume it. */
+/**
+ * The request to search generated scenarios for a failing run. Progress is kept per request object, so sharing this one lets a user leave
+ * the search and resume it.
+ */
 export const DRAWN_HUNT: HuntRequest = { drawn: true };
 
 /** What the scenario builder starts from. `address` means the scenario of a link, which is still being opened. */
 export type BuilderStart = 'new' | 'open-run' | 'address';
 
-/** The screen that fills the page: a run, the course, a broken rule, the builder, the layouts or a hunt. */
+/**
+ * The screen that fills the page: a run, the course, the explanation of a broken rule, the scenario builder, the comparison of layouts, or
+ * a search for a failing run.
+ */
 export type Screen =
   | { readonly kind: 'run' }
   /** The list of lessons and stories, with no run shown behind it. */
@@ -27,7 +33,7 @@ export type Screen =
   | { readonly kind: 'builder'; readonly from: BuilderStart }
   /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
-  /** A hunt for violations. Leaving the hunt returns to the screen `behind`. */
+  /** A search for a run with a violation. Leaving the search returns to the screen `behind`. */
   | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
 
 export const RUN_SCREEN: Screen = { kind: 'run' };
@@ -44,7 +50,10 @@ export function withBrokenRule(screen: Screen, rule: string | null): Screen {
   return screen.kind === 'break' ? RUN_SCREEN : screen;
 }
 
-/** Returns a hunt's screen on top of `screen`. An open hunt is replaced, not stacked, so that leaving takes one step. */
+/**
+ * Returns the screen of a search for a failing run, on top of `screen`. An open search is replaced, not stacked, so that leaving takes one
+ * step.
+ */
 export function withHunt(screen: Screen, request: HuntRequest): Screen {
   return { kind: 'hunt', request, behind: withoutHunt(screen) };
 }

@@ -8,8 +8,8 @@ import { isInDetailMode } from './tools.ts';
 const BUDGET_MS = 100;
 
 /**
- * Seeks to the measured effect of one click alone, even if the sentence described it together with others. For any other command, and with
- * the dock open, seeks to the command's time.
+ * Seeks to the measured effect of one click alone, even if it was narrated together with others. For any other command, and with the tool
+ * panel open, seeks to the command's time.
  */
 export async function showClickEffect(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();

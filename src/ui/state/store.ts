@@ -54,11 +54,11 @@ export interface UiState extends RunState {
   readonly isDiagramShown: boolean;
   readonly heatBy: HeatBy;
   readonly logFilter: LogFilter;
-  /** The open tool; null while the dock is closed. */
+  /** The open tool, such as the log or the inspector; null while the tool panel is closed. */
   readonly tool: ToolId | null;
   /** The tool that was opened last. */
   readonly lastTool: ToolId;
-  /** The height to which the user dragged the dock; null for the default. */
+  /** The height to which the user dragged the tool panel (dock); null for the default. */
   readonly dockPx: number | null;
   /** True if single letters, digits and symbols act as keyboard shortcuts. */
   readonly hasLetterKeys: boolean;
@@ -67,11 +67,11 @@ export interface UiState extends RunState {
   /** The rule whose two runs, with and without it, have been computed for the screen. */
   readonly pairedRule: string | null;
   readonly tradeOff: TradeOff | null;
-  /** The hunt that the open run came from. */
+  /** The search for a failing run from which the open run came; else null. */
   readonly huntLeft: HuntRequest | null;
-  /** The rule from whose explanation (its cards) this run was opened; else null. */
+  /** The safety rule from whose "Why it broke" explanation this run was opened; else null. */
   readonly ruleLeft: string | null;
-  /** The time at which playback stops, while a script plays up to a moment; else null. */
+  /** The time at which playback stops, while a demo script plays up to a moment; else null. */
   readonly holdAt: SimTime | null;
 
   readonly dialog: DialogId | null;

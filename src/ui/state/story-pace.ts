@@ -26,7 +26,7 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly SpeedR
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
-  // The playhead stops at the next episode for one frame, so that it does not run past that episode's first steps.
+  // The playhead stops at the next group of commands for one frame, so that it does not run past their first protocol steps.
   const next = episodes.find(({ from }) => from > cursor)?.from;
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
   if (skipped) return stop;

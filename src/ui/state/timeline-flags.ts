@@ -32,7 +32,10 @@ export interface FlagInput {
   readonly refusedWords: (reason: string) => string;
 }
 
-/** Returns the timeline's flags: every command except continuations and test writes, in order, then the events that no command caused. */
+/**
+ * Returns the timeline's flags: every command, in order, except test writes and those that only extend the run; then the events that no
+ * command caused.
+ */
 export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
   const done = new Map<number, MarkRow>();
   for (const mark of marks)

@@ -19,13 +19,16 @@ import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffServices } f
 import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
 import type { SimTime } from '../../model/time.ts';
 
-/** Computes the points of a trade-off and shows the run of one on the stage. It lives from the click on Trade-off until the user leaves. */
+/**
+ * Computes the points of a trade-off plot, one run for each value of a setting, and opens the selected point's run. It lives until the user
+ * leaves the plot.
+ */
 export class TradeOffRunner {
   /** The scenario that is varied. `clicks` has the indexes of the user's commands in it. */
   readonly scenario: ScenarioDoc;
   readonly clicks: readonly number[];
   private readonly recorded: VaryPlan | null;
-  /** The point of the story's recorded trade-off (its dial) whose run is already on the stage when the plot opens. */
+  /** The point of the story's prerecorded trade-off plot whose run is already open when the plot opens. */
   private readonly resumed: PlannedPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
   private pool: Pool<ScenarioDoc, PointResults> | null = null;
@@ -66,7 +69,10 @@ export class TradeOffRunner {
     await this.run(plan.value, named, at);
   }
 
-  /** True if the story's recorded trade-off (its dial) applies. It does only without clicks, since the recorded runs do not contain them. */
+  /**
+   * True if the story has a prerecorded trade-off plot that applies. It applies only if the user has issued no commands, since the recorded
+   * runs do not contain them.
+   */
   get hasDial(): boolean {
     return this.clicks.length === 0 && dialOf(this.scenario) !== null;
   }

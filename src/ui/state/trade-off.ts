@@ -21,14 +21,14 @@ export interface TradeOff {
 
 export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
 
-/** Closes the trade-off. The run on the stage stays open. */
+/** Closes the trade-off plot. The run that is shown stays open. */
 export function leaveTradeOff(store: UiStore): void {
   store.setState({ tradeOff: null });
 }
 
 /**
- * True if the Trade-off switch is offered. Not on a course's path, which leads there from its last step, nor for an imported cluster, which
- * has no workload.
+ * True if the switch to the trade-off plot is offered. Not in a series of lessons, which leads there from its last step, nor for an
+ * imported cluster, which has no workload.
  */
 export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
   return (
@@ -40,8 +40,8 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
 }
 
 /**
- * True if the switch to Trade-off is shown directly, as for a design. Otherwise it is in the card of the chart's title, if there is such a
- * card.
+ * True if the switch to the trade-off plot is shown directly, as for a design. Otherwise it is in the popover of the chart's title, if
+ * there is one.
  */
 export function showsAxisSwitch(state: UiState, hasCard: boolean): boolean {
   if (!offersTradeOff(state) || openLessonOf(state) !== null) return false;

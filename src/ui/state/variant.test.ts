@@ -5,7 +5,7 @@ import type { Page } from './page.ts';
 import { loadedTestPage } from './testing.ts';
 import { startComparison } from './variant.ts';
 
-/** Its spare engines never finish loading, so a comparison stays at its start. */
+/** Returns a test page whose spare engines never finish loading, so that a comparison stays at its start. */
 async function pageWithRun() {
   const { controller, store, scenario } = await loadedTestPage();
   const owners: AbortSignal[] = [];

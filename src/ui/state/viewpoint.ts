@@ -8,11 +8,14 @@ import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasFixedView } from './tools.ts';
 
-/** Returns the page's viewpoint, for a link to the run. `usualView` is the stage's view that the recipient would get by default. */
+/**
+ * Returns what a link to the run records of the page: the time, selection, tool and view choices. `usualView` is the view that the
+ * recipient would get by default.
+ */
 export function viewpointOf(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
   const brokenRule = brokenRuleOf(screen);
-  // During Your turn the run is no longer at a stop of the lesson, so the link names none.
+  // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isReadersTurn(state) ? null : openLessonOf(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
@@ -28,7 +31,7 @@ export function viewpointOf(state: UiState, usualView = initialStageView(state.s
   };
 }
 
-/** Returns the stop of an author's lesson that was left by Show everything, so that Back to the lesson survives a reload. */
+/** Returns the stop at which the user left a lesson made from captions, so that the "Back to the lesson" button survives a reload. */
 function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   const { lesson } = state;
   const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isRunUnchanged(lesson.run, state);
@@ -58,7 +61,10 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
     : { at: stopsOf(lesson)[lesson.index]?.at ?? null, stop: lesson.index + 1 };
 }
 
-/** The address of the open step, or of Explain this screen; null once its run has been changed outside the frame, or is compared with another. */
+/**
+ * Returns the address of the open lesson, for a step of the course or "Explain this screen"; null once its run has been changed outside the
+ * lesson, or is compared with another.
+ */
 export function lessonAddress(state: UiState): Address | null {
   const { screen, lesson } = state;
   if (lesson === null || state.tool === 'variant') return null;

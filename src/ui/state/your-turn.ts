@@ -12,10 +12,16 @@ import { changeLesson, openLessonOf, isRunUnchanged, stopsOf, shownStop } from '
 import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
 
-/** Your turn pauses this long after the last press of a switch, so that a forgotten tab does not compute for an hour. */
+/**
+ * A lesson's interactive part ("Your turn") pauses this long after the last press of a switch, so that a forgotten tab does not compute for
+ * an hour.
+ */
 const PLAYS_US = 20 * US_PER_S;
 
-/** Returns the Your turn answer that is true of the frame shown; null before the first press of a switch. */
+/**
+ * Returns the lesson's explanation of what the user's "Your turn" switches have caused in the frame shown; null before the first press of a
+ * switch.
+ */
 export function currentAnswer({
   lesson,
   shown,
@@ -36,7 +42,7 @@ export async function canPressSwitch({ engine, store }: Page, each: Switch): Pro
   return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
 }
 
-/** Issues a Your turn switch's commands in place of the script's later ones, and plays on. The controller reports a refusal. */
+/** Issues the commands of a lesson's "Your turn" switch in place of the later scripted ones, and plays on. The controller reports a refusal. */
 export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
@@ -67,8 +73,8 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
 }
 
 /**
- * Keeps playback at the speed that the Your turn answer asks for, until the next press. The time limit is lifted once a script has paused
- * the run.
+ * Keeps playback at the speed that the lesson's current "Your turn" explanation asks for, until the next press of a switch. The time limit
+ * is lifted once a demo script has paused the run.
  */
 function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const { store } = controller;

@@ -13,7 +13,7 @@ const ImportedBoard = lazy(async () => ({
   default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
 }));
 
-/** The main area of the story view: the stage, or the board that replaces it. */
+/** The main area of the story view: the cluster diagram, or the panel of materialized views or of an imported cluster that replaces it. */
 export function StoryBody({
   composed,
   ...props

@@ -190,8 +190,8 @@ function Below({
     design !== null &&
     (design === 'partial-checkpoints' ||
       baselineOf(design, { ...scenario, commands: state.commands }) !== null);
-  // RawKV CDC has the default verbs, whose cost is unrelated to its baseline, so an action's comparison wins. But not in a lesson path,
-  // whose text refers to the baseline.
+  // RawKV CDC has the default action buttons, whose effects are unrelated to its baseline, so the comparison with and without an action
+  // wins. But not in a lesson, whose text refers to the baseline.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
     return <DesignTable state={state} />;
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;

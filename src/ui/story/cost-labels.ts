@@ -37,8 +37,8 @@ interface Known {
 const TEETH_US = 500_000;
 
 /**
- * Returns the costs (outages and spikes) that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming
- * cluster has its own plot.
+ * Returns the outages and spikes that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming cluster
+ * has its own plot.
  */
 export function costsOn(
   quantity: PlotMetric,
@@ -68,7 +68,10 @@ export function costsOn(
   }
 }
 
-/** Returns a label for each root cause. Many views or readers can wait for the same thing at once, which gets only one label. */
+/**
+ * Returns a chart label for each root cause. Many materialized views or read clients can wait for the same thing at once, which gets only
+ * one label.
+ */
 export function labelsOf(costs: readonly Disruption[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
   const all = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>

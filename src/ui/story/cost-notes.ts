@@ -97,8 +97,8 @@ function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: Pai
 }
 
 /**
- * Returns the part of a plot where a cost's label may go: between the peaks of the previous and the next cost. A label above such a peak
- * would read as that peak's cause.
+ * Returns the part of a plot where the label of an outage or spike may go: between the peaks of the previous and the next one. A label
+ * above such a peak would read as that peak's cause.
  */
 function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
   const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
@@ -110,7 +110,7 @@ function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: 
   return { ...plot, x: left, w: right - left };
 }
 
-/** Finds a box for a label in the highest free row. The label starts where its cause starts, or else ends where its cost ends. */
+/** Finds a box for a label in the highest free row. The label starts where its cause starts, or else ends where its outage or spike ends. */
 function placeOf(
   room: Rect,
   w: number,

@@ -101,7 +101,7 @@ test('a scale follows its goal smoothly only during play, and unless motion is r
     painted({ ...state, ...lagging(2_000) }, {}, painter, 1_110);
     return [433, 499].flatMap((y) => painter.readoutAt({ x: 200, y })?.y ?? []).map(Math.round);
   };
-  // The depth goes from 1 s to 3 s, and is at 2 s after one half-life.
+  // The lag axis eases from a range of 1 s to 3 s, and is at 2 s after one half-life.
   expect(secondPicture({ playing: true })).toEqual([500]);
   expect(secondPicture({ playing: false })).toEqual([433]);
   expect(secondPicture({ playing: true, reducedMotion: true })).toEqual([433]);

@@ -57,7 +57,7 @@ export function hitRadiusOf({ isStacked }: Scene['layout']): number {
   return isStacked ? 12 : 6;
 }
 
-/** Paints everything that moves on the stage and its chart. Between paints it keeps only what animation and hit testing need. */
+/** Paints everything that moves in the cluster diagram and its chart. Between paints it keeps only what animation and hit testing need. */
 export class StagePainter {
   /** The time window that the chart showed in the last paint. */
   window: TimeWindow = { from: 0, to: 1 };
@@ -204,7 +204,7 @@ function partsOf({
 }: Scene): PaintContext['parts'] {
   const [top, last] = [header.y + header.h, bands.at(-1)?.box];
   const zones = last === undefined ? null : inflateRect({ ...header, y: top, h: last.y + last.h - top }, 4);
-  // Below the stage, the chart has its title and labels inside its edges.
+  // When the chart is below the cluster diagram, its title and labels are inside its edges.
   const chart = hasChart ? inflateRect(panels[0] ?? latency, isStacked ? 4 : 0) : null;
   const lag =
     kind === 'latency' && hasChart ? lagPlotBox && inflateRect(lagPlotBox, isStacked ? 8 : 0) : chart;

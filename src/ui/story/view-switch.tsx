@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { Switch, type Choice } from '../widgets/switch.tsx';
 import type { Composition } from '../state/composition.ts';
 
-/** Switches what the stage shows: a story's own picture, board or reads, a capture's sorter, or the resolved-ts view (tide). */
+/** Switches the main view: the story's own view, a capture's sorter, or the plain cluster diagram with its resolved ts. */
 export function ViewSwitch({ own, hasChangefeed: hasTide }: Composition) {
   const { store } = usePage();
   const view = useUi(({ stageView }) => stageView);

@@ -9,12 +9,15 @@ import { usePage, useUi } from '../state/context.ts';
 
 const RECORDS = 8_000;
 /**
- * The kinds of receipt shown under the sentence. A sum's receipt is above the accounts instead, and rows need the records of a whole run,
- * which only "Now break it" keeps.
+ * The kinds of wrong answer that are shown under the story's sentence. A wrong sum is shown above the accounts instead, and wrong rows need
+ * the records of a whole run, which only the "Now break it" screen keeps.
  */
 const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
 
-/** Shows the receipt of a wrong answer in the open run. It is looked up again when the run changes, or another check fails. */
+/**
+ * Shows a wrong answer that a client got in the open run, beside what is really there. It is looked up again when the run changes, or
+ * another check fails.
+ */
 export function ViolationReceipt({ failed }: { failed: string }) {
   const page = usePage();
   const scenario = useUi((state) => state.scenario);

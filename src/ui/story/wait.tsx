@@ -8,7 +8,7 @@ import { say, translateStory } from '../strings/index.ts';
 /** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
 const NOTICED_MS = 300;
 
-/** A wait that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
+/** A loading message that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
 export interface Wait {
   readonly kind: 'opening' | 'seeking';
   readonly words: string;
@@ -52,7 +52,7 @@ function useLasting(holds: boolean): boolean {
   return holds && hasLasted;
 }
 
-/** The progress bar of a wait. It replaces the steps under the sentence, so it covers nothing. */
+/** The progress bar shown while a run is opened or a seek is computed. It replaces the steps under the sentence, so it covers nothing. */
 export function Progress({ wait: { kind, to } }: { wait: Wait }) {
   const { controller } = usePage();
   const at = useUi((state) => state.pendingSeek?.at ?? 0);

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
-/** Counts the keys of a counter workload, and how many hold v + 1: they were put twice, and the read after that returned the second value. */
+/** Counts the keys that a counter workload has put, and how many of them were put more than once and then read back with their last value. */
 export function counterAt(
   records: readonly TraceRecord[],
   now: SimTime,

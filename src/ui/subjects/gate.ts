@@ -43,7 +43,7 @@ export interface DdlGate {
   readonly ageMs: number;
   readonly is: 'closed' | 'running' | 'open' | 'skipped' | 'twice' | 'refused' | 'replayed';
   readonly runningUs: number | null;
-  /** The index of the lane of the changed table. */
+  /** The index of the changed table's row in the picture. */
   readonly lane: number;
   readonly barsAll: boolean;
 }
@@ -90,7 +90,7 @@ export interface DdlGateData {
   }[];
 }
 
-/** What the lanes and gates of one frame are made from. */
+/** The inputs from which one frame's picture of tables and schema changes is made. */
 interface Known {
   readonly frame: Frame;
   readonly changefeed: ChangefeedRow | undefined;

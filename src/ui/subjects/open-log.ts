@@ -6,7 +6,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { QuorumRoundRow } from '../../model/waits.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 
-/** The Region whose cells on the stage are expanded into its Raft log, and the trace records that the log is drawn from. */
+/** The Region whose cells in the cluster diagram are expanded into its Raft log, and the trace records that the log is drawn from. */
 export interface OpenLog {
   readonly region: RegionId;
   /** When there was last a reason to show this log. */

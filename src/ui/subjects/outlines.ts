@@ -6,7 +6,7 @@ import { upstreamRegions } from '../base/lookup.ts';
 
 /**
  * Simplified pictures of the cluster, the resolved ts and the materialized views, for thumbnails and the "Now break it" screen, where the
- * stage's own pictures do not fit.
+ * full pictures do not fit.
  */
 
 const STORES_MAX = 9;

@@ -12,12 +12,12 @@ import { sinkAt } from './sink.ts';
 import { spansAt } from './spans.ts';
 import type { Subject } from './subject.ts';
 
-/** Everything that the picture of a subject shows at one moment, as plain data. */
+/** Everything that a story's picture shows at one moment, as plain data. */
 export type Picture = ReturnType<typeof pictureOf>;
 export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
 
 /**
- * Returns the data of a subject's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
+ * Returns the data of a story's picture at a frame. `records` are of the kinds in `traceKindsFor(subject)`, and may reach beyond the frame.
  * Without a `changefeed`, the first is drawn.
  */
 export function pictureOf(

@@ -4,13 +4,13 @@ import type { DialId } from '../../scenario/trade-off/dials.ts';
 import text from './recorded.json?raw';
 
 /**
- * Recorded measurements for the design cards and the trade-off dials, so that they appear at once. `tests/figures/recording.ts` records
+ * Prerecorded measurements for the design cards and the trade-off plots, so that they appear at once. `tests/figures/recording.ts` records
  * them.
  */
 export interface Recording {
   /** The headline value of each design, and of its baseline. */
   readonly cards: Readonly<Record<DesignId, Readonly<Record<'own' | 'baseline', number>>>>;
-  /** The recorded results of each trade-off dial. `of` is a hash of the dial's documents and its story's golden run. */
+  /** The prerecorded results of each story's trade-off plot. `of` is a hash of the plot's scenarios and its story's golden run. */
   readonly dials: Readonly<
     Record<DialId, { readonly of: number; readonly answers: readonly PointResults[] }>
   >;

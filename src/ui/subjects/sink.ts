@@ -4,7 +4,7 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { lagUsOf } from '../base/lookup.ts';
 import { accountNumber } from './accounts.ts';
 
-/** The number of tiles kept on either side of the point at which a replay of duplicates began. */
+/** The number of arrived items kept on either side of the point at which a replay of duplicates began. */
 const SIDE_MAX = 18;
 const TAPES_MAX = 4;
 /** Duplicates that arrive within this time of each other belong to one replay. */
@@ -12,9 +12,9 @@ const REPLAY_US = 1_500_000;
 
 /** One item that arrived at a sink's target: a change in a partition, a data file, a transaction, or a watermark. */
 export interface ArrivedItem {
-  /** `original`: some of the tile's rows arrive again later. `repeat`: all or some of its rows have arrived before. */
+  /** `original`: some of the item's rows arrive again later. `repeat`: all or some of its rows have arrived before. */
   readonly is: 'new' | 'original' | 'repeat' | 'watermark';
-  /** The key of a change in a partition; '' for other tiles. */
+  /** The account number of a change in a partition; '' for other items. */
   readonly key: string;
   readonly rows: number;
   readonly repeated: number;
@@ -83,7 +83,7 @@ type Placed = { -readonly [Field in keyof ArrivedItem]: ArrivedItem[Field] } & {
   partition: number | null;
 };
 
-/** Records a change. If the change was seen before, its tile becomes a `repeat`, and the tile that first had it an `original`. */
+/** Records a row change. If the change was seen before, its item becomes a `repeat`, and the item that first had it an `original`. */
 function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): void {
   const first = firsts.get(change);
   if (first === undefined) firsts.set(change, tile);
@@ -133,7 +133,10 @@ function tapesOf(records: readonly TraceRecord[], partitions: readonly (number |
   });
 }
 
-/** The changes that an event carries, as key and timestamp, grouped into tiles. Schema and index files carry none. */
+/**
+ * Returns the row changes that an event carries, as key and timestamp, grouped by the item in which they arrive. Schema and index files
+ * carry none.
+ */
 function groupsOf(event: TraceEvent): (readonly [string, number])[][] {
   if (event.kind !== 'queue.appended' && event.kind !== 'storage.put' && event.kind !== 'sql.committed')
     return [];

@@ -6,7 +6,7 @@ export const CLIENT_TRACE_KINDS: readonly TraceKind[] = ['client.invoked', 'clie
 export const MERGE_TRACE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.flushed'];
 
-/** By story id, the kinds of trace record that the endings in `story-answers.ts` read. */
+/** By story id, the kinds of trace record from which `story-answers.ts` computes a story's result. */
 export const ENDING_TRACE_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
   'h9-cas-order': CLIENT_TRACE_KINDS,
   'one-batch-twice': CLIENT_TRACE_KINDS,
@@ -63,7 +63,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
   ],
 };
 
-/** Returns the kinds of trace record that a subject's picture needs besides the frame. */
+/** Returns the kinds of trace record that a story's picture needs besides the frame. */
 export function traceKindsFor(subject: Subject): readonly TraceKind[] {
   if (subject.is === 'spans') return subject.isFenced ? ['sink.sent', 'raw.refused'] : [];
   if (subject.is === 'copies') return subject.isCounted ? CLIENT_TRACE_KINDS : [];

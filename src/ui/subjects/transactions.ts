@@ -17,7 +17,7 @@ const BLOCKING_MAX = 3;
 /** The minimum age of a lock that is drawn, except in stories about transactions: a younger lock would only flicker. */
 const NOTICED_MS = 300;
 
-/** A transaction on the stage. */
+/** A transaction as the cluster diagram draws it. */
 export interface DrawnTxn {
   readonly name: string | null;
   readonly startTs: Ts;
@@ -39,7 +39,7 @@ export interface TxnDrawOptions {
   readonly followed: string | null;
   /** The names of the named transactions, in the order of their colours. */
   readonly names: readonly string[];
-  /** If true, even a wait of a millisecond is drawn, and the oldest lock however young it is. */
+  /** If true, even a lock wait of a millisecond is drawn, and the oldest lock however young it is. */
   readonly showsAll: boolean;
 }
 

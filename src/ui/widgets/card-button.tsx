@@ -1,7 +1,7 @@
 import { Suspense, useRef } from 'react';
 import type { ComponentProps, ReactNode, RefObject } from 'react';
 
-/** What a card needs of the button that opens it. */
+/** The props that a popover card gets from the button that opens it. */
 export interface CardAnchorProps {
   readonly anchor: RefObject<HTMLButtonElement | null>;
   readonly onClose: () => void;

@@ -5,7 +5,7 @@ import { pathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { PathLink } from './path-link.tsx';
 
-/** The first screen's yellow button. After Explain this screen, it offers the next unfinished lesson. */
+/** The first screen's yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
 export function ExplainButton() {
   const page = usePage();
   const isReady = useUi(({ phase, opening }) => phase === 'ready' && opening === null);

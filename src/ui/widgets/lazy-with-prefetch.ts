@@ -6,7 +6,7 @@ const awaited: (() => Promise<unknown>)[] = [];
 
 /**
  * Makes a lazy component that the first paint does not need. It is fetched when it is first shown, or earlier when the page is idle ({@link
- * fetchWhenIdle}), so that nobody waits for it after a click.
+ * prefetchWhenIdle}), so that nobody waits for it after a click.
  */
 export function lazyWithPrefetch<P extends object>(load: () => Promise<ComponentType<P>>) {
   awaited.push(load);

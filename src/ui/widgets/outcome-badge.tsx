@@ -68,7 +68,7 @@ export function RunBadge({ inHeader = false }: BadgeProps) {
   // Show no badge until the checks have started, a moment after the run appears.
   if (shown === null || scenario === null || shown.checks.length === 0) return null;
   const showChecks = () => {
-    // Switch to the run's screen first, since the builder has no dock.
+    // Switch to the run's screen first, since the scenario builder has no tool panel.
     store.setState({ screen: RUN_SCREEN });
     showTool(controller, 'checks');
   };

@@ -4,7 +4,7 @@ import { usePage } from '../state/context.ts';
 import { nextStep } from '../state/progress.ts';
 import { say } from '../strings/index.ts';
 
-/** A link to the first unfinished step of a course's path, or else to its first step. */
+/** A link to the first unfinished lesson of a series (a path), or else to its first lesson. */
 export function PathLink({
   design,
   className,

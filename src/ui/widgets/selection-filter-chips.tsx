@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
 import { useRealIds } from './use-ids.ts';
 
-/** Returns the stage's name for a Region or a process. */
+/** Returns the display name of a Region or a process. */
 function focusName(ref: EntityRef, frame: Frame | null): string {
   const region = regionOf(ref);
   return region === null ? serverName(processOf(ref, frame) ?? ref) : `Region ${region}`;

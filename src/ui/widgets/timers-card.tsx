@@ -8,7 +8,7 @@ import type { CardAnchorProps } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
 
-/** The card that switches the open run's timers. It closes after a switch, because it covers the chart. */
+/** The popover that switches the open run between production and fast timeouts. It closes after a switch, because it covers the chart. */
 export function TimersCard({ scenario, ...place }: CardAnchorProps & { scenario: ScenarioDoc }) {
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);

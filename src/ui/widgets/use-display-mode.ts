@@ -36,7 +36,7 @@ export function useWindowSize(): Size {
   };
 }
 
-/** The height that the dock takes from the window. */
+/** Returns the height in pixels that the tool panel (dock) takes from the window. */
 export function useDockPx(): number {
   const size = useWindowSize();
   const { isOpen, dockPx } = useUi((state) => ({ isOpen: state.tool !== null, dockPx: state.dockPx }));
@@ -51,7 +51,7 @@ export function useDisplayMode(takenPx = 0): DisplayMode {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
   const isPhone = w <= PHONE_PX;
-  // Full-screen mode has no header, which makes up for the dock's bar.
+  // Full-screen mode has no header, which makes up for the height of the tool panel's tab bar.
   const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? BAR_PX : 0))) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
