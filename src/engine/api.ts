@@ -23,7 +23,10 @@ import type { Scrape } from './metrics/families.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 
 export interface EngineOptions {
-  /** Keeps keyframes and the trace, so that `seek` can go back. Without them a run needs much less memory. */
+  /**
+   * If true, the engine keeps state snapshots (keyframes) and the trace, so that `seek` can go back. Without them a run needs much less
+   * memory.
+   */
   readonly history: boolean;
   /** How many trace records are retained. A replay regenerates older ones. */
   readonly recordsMax?: number;
@@ -51,7 +54,7 @@ export interface Refusal {
 export interface AdvanceResult {
   readonly at: SimTime;
   readonly ended: boolean;
-  /** The number of queue items that this call handled. */
+  /** The number of items of the simulation's event queue that this call handled. */
   readonly handled: number;
 }
 
@@ -81,7 +84,7 @@ export interface TraceFilter {
   readonly process: ProcessId | null;
   /** A substring of the record's English line or of its kind. */
   readonly text: string;
-  /** If set, the worker includes the cells of queue messages. By default it sends the page none of the bytes that a sink wrote. */
+  /** If set, the worker includes the cells of message-queue messages. By default it sends the UI none of the bytes that a sink wrote. */
   readonly cells?: true;
 }
 
@@ -103,11 +106,11 @@ export interface Engine {
   readonly doc: ScenarioDoc;
   /** The cursor: the current simulated time. */
   readonly at: SimTime;
-  /** The latest time computed so far. It exceeds `at` after a seek back. */
+  /** The latest simulated time computed so far. It exceeds the current time `at` after a seek back. */
   readonly newest: SimTime;
-  /** The time of the newest keyframe at or before the cursor; 0 without history. */
+  /** The time of the newest state snapshot (keyframe) at or before the current time; 0 without history. */
   readonly keyframeAt: SimTime;
-  /** How many keyframes there are and the bytes they take; null without history. */
+  /** How many state snapshots (keyframes) there are and the bytes they take; null without history. */
   readonly keyframes: { readonly count: number; readonly bytes: number } | null;
   readonly state: RunState;
   /** True if `state` is not `running`, so nothing more will happen. */
@@ -125,11 +128,11 @@ export interface Engine {
    * up. A run needs no workload for this. After a disaster it means that no command is left and no recovery is under way.
    */
   readonly atRest: boolean;
-  /** True if an `expectRecovery` has been carried out and has no verdict yet. */
+  /** True if an `expectRecovery` command has begun checking that the cluster recovers, and has no verdict yet. */
   readonly owesRecovery: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the cursor; none after a disaster. */
   readonly unequalRegions: readonly RegionId[];
-  /** Queue items handled up to the cursor. */
+  /** The number of items of the simulation's event queue handled up to the current time. */
   readonly events: number;
   readonly traceLength: number;
   /** A hash of the whole trace up to the cursor, as sixteen hex digits. */
@@ -218,7 +221,7 @@ export interface Engine {
   committed(process: ProcessId, since: SqlHistoryPosition): SqlHistory | null;
   /** The metrics that Prometheus would scrape from all servers now. The cursor must be at `newest`. */
   scrape(): Scrape;
-  /** The fingerprint digits that a link carries, up to `until` or as far as the run has been computed. */
+  /** Returns the trace fingerprint that a shared link carries, up to `until` or as far as the run has been computed. */
   print(until: SimTime): LinkFingerprint;
   /**
    * The time by which this run has diverged from the one that `print` was made of; the divergence may be a little earlier. Null if

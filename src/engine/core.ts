@@ -100,7 +100,7 @@ export class EngineCore implements Omit<
   private readonly history: History | null;
   private newestAt: SimTime = 0;
   private newestHandled = 0;
-  /** How many hits of coverage points have been reported. A replay does not report them again. */
+  /** How many hits of coverage points have been reported, so that a replay does not report them again. */
   private newestSometimes = 0;
   private analysisHistory: AnalysisHistory;
   /** The run's idle state at the newest computed moment. */
@@ -482,7 +482,7 @@ export class EngineCore implements Omit<
   }
 
   followWrite(from: SimTime, region: RegionId): WriteFollower {
-    // The follower computes beyond the newest moment in slices, so that the main run does not wait for it.
+    // The copy that follows the write computes beyond the newest moment in slices, so that the main run does not wait for it.
     return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
   }
 
@@ -582,7 +582,7 @@ export class EngineCore implements Omit<
     this.listen();
   }
 
-  /** Recomputes the run from just before `from` up to the cursor, at which `executed` commands are done. The servers behave as before. */
+  /** Recomputes the run from just before `from` up to the current time, at which `executed` commands are done. The servers behave as before. */
   private redo(from: SimTime, executed: number): void {
     const { at, newestSometimes, onRecord, options } = this;
     const { expectsCommands, world } = this.run;

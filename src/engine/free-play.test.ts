@@ -16,7 +16,7 @@ const DRAINS = changedScenario(
   [],
   ['workload[0].endAtUs=1s', 'untilUs=6s'],
 );
-/** A lighter load, which still has more than 50 writes answered in the two seconds for which a run continues at least. */
+/** A lighter load, which still has more than 50 writes answered in the two seconds that a continued run lasts at least. */
 const LIGHT = withLighterLoad(DRAINS, 3);
 
 function openAt(scenario: ScenarioDoc, at: number, history = true): Engine {

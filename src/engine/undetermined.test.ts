@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { replayIncident, WRITERS } from './incidents/testing.ts';
 
-/** Store 1 leads, proposes `write` at 1 s, and hears from no follower until 4 s. The followers get the entry if `samplesFrom` is after 1 s. */
+/** Store 1 leads, proposes `write` at 1 s, and hears from no follower until 4 s. The followers get the entry if `cutAt` is after 1 s. */
 function deposed(write: string, cutAt: string, meanwhile: readonly string[] = [], logEntries = 8) {
   const others = ['store-2', 'store-3'];
   return replayIncident({

@@ -40,8 +40,8 @@ export const CAPTURE_PLANS = {
 };
 
 /**
- * Creates a changefeed that the document declares. Orders given before its start time wait for the creation, so the creation must not wait
- * for them.
+ * Creates a changefeed that the document declares. Commands given to the changefeed before its start time wait for the creation, so the
+ * creation must not queue behind them.
  */
 function begin(spec: ChangefeedSpec): OrderPlan {
   const plan = creation(spec);
@@ -177,8 +177,8 @@ function drain(process: ProcessId, isOwner: boolean): OrderPlan {
 }
 
 /**
- * Returns a changefeed's info and state as they will be once all open orders are carried out. `state` is '' until the changefeed has a
- * state.
+ * Returns a changefeed's info and state as they will be once all pending operator requests are carried out. `state` is '' until the
+ * changefeed has a state.
  */
 export function expectedChangefeed(
   changefeed: ChangefeedId,

@@ -31,7 +31,10 @@ import { schemaCopyTs } from './new-target.ts';
 import type { SinkAndFilter } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 
-/** Handlers of the actions on changefeeds and captures. An action is validated against the state that earlier open orders will produce. */
+/**
+ * Handlers of the actions on changefeeds and captures. An action is validated against the state that pending operator requests will
+ * produce.
+ */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
@@ -99,7 +102,7 @@ export const CHANGEFEED_HANDLERS = {
     whyNot: ({ changefeed, sink, targetTs, filter }, at) => {
       const missing = whyNoChangefeed(changefeed, at) ?? whyNoFilter(changefeed, filter, at);
       if (missing !== null) return missing;
-      // TiCDC updates only a stopped or failed changefeed too: ErrChangefeedUpdateRefused.
+      // Like TiCDC, refuse to update a changefeed unless it is stopped or failed: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
       if (sink === undefined) return null;

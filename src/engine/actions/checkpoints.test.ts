@@ -90,6 +90,6 @@ test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, a
       ).at - gone
     );
   });
-  // The owner checks every 200 ms.
+  // The TiCDC owner checks every 200 ms.
   expect([atOnce, later]).toEqual([0, 1.6 * S]);
 });

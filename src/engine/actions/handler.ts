@@ -34,7 +34,7 @@ export interface CommandState {
   jobs: readonly (DdlJob | CommittedDdlJob)[];
   /** The named transactions begun so far. `isEnded` is true once a commit or rollback was sent. */
   txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
-  /** The orders that have not taken effect. */
+  /** The operator's requests to servers (orders) that have not taken effect. */
   readonly orders: OrderTracker;
   /** The rolling restart in progress; null if there is none. */
   rolling: RollingRestart | null;
@@ -42,9 +42,9 @@ export interface CommandState {
   lost: boolean;
   /** The state of disaster recovery; null until the first backup, recovery or switchover. */
   failover: Failover | null;
-  /** The pending `expectRecovery` check; null unless one awaits its verdict. */
+  /** The pending check that the cluster recovers, begun by an `expectRecovery` command; null if none awaits its verdict. */
   demand: RecoveryDemand | null;
-  /** True once `continueRun` has been carried out. */
+  /** True once a `continueRun` command has made the workloads endless. */
   isContinued: boolean;
 }
 
@@ -68,7 +68,7 @@ export interface ActionContext extends ActionSituation {
     expectBurst(): void;
     readonly keysWritten: ReadonlySet<string>;
   };
-  /** Sends an order to a server, and tracks it on behalf of the current command. */
+  /** Sends an operator's request (an order) to a server, and tracks it on behalf of the current command. */
   readonly give: (order: Order) => void;
 }
 

@@ -8,7 +8,10 @@ import type { OrderStatus } from './plan.ts';
 import { planOf } from './plans.ts';
 import type { Order } from './plans.ts';
 
-/** The origin of an order. `command` is an index into the document's commands, or null if the run gave the order by itself. */
+/**
+ * Who asked for an operator's request (an order), and when. `command` is an index into the document's commands, or null if the run made the
+ * request by itself.
+ */
 export interface OrderOrigin {
   readonly command: number | null;
   readonly at: SimTime;
@@ -19,7 +22,7 @@ export interface OpenOrder {
   readonly order: Order;
   readonly subject: string | null;
   readonly giver: OrderOrigin;
-  /** When the order was first sent; null while it waits for an earlier order on the same subject. */
+  /** When the request was first sent; null while it waits for an earlier request about the same thing, such as the same changefeed. */
   readonly sentAt: SimTime | null;
   readonly nextAt: SimTime;
   readonly heard: OrderStatus | null;
@@ -49,7 +52,7 @@ export class OrderTracker {
     private failed: readonly UnfinishedOrder[] = [],
   ) {}
 
-  /** The orders that have neither finished nor failed, oldest first. */
+  /** The operator's requests that have neither finished nor failed, oldest first. */
   get open(): readonly OpenOrder[] {
     return this.openNow;
   }
@@ -62,7 +65,7 @@ export class OrderTracker {
     return this.openNow.reduce((next, { nextAt }) => Math.min(next, nextAt), Infinity);
   }
 
-  /** Adds an order, and sends it unless an earlier order on its subject is open. Call inside `world.external`. */
+  /** Adds an operator's request, and sends it unless an earlier request with the same `subject` is still open. Call inside `world.external`. */
   give(order: Order, giver: OrderOrigin, on: ActionContext): void {
     const { subject = null, replaces = false } = planOf(order);
     const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
@@ -75,7 +78,7 @@ export class OrderTracker {
     else this.update(earlier, { nextAt: on.world.now });
   }
 
-  /** Offers a trace event to the open orders, and returns true if it ended one. An answer ends only the oldest order that it matches. */
+  /** Passes a trace event to the open requests, and returns true if it ended one. An answer ends only the oldest request that it matches. */
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
       const heard =
@@ -109,7 +112,7 @@ export class OrderTracker {
     return true;
   }
 
-  /** Returns the orders that failed or still wait. An order queued behind another on its subject reports that order's reason. */
+  /** Returns the operator's requests that failed or still wait. A request queued behind another reports that request's reason. */
   unfinished(at: ActionSituation): UnfinishedOrder[] {
     const waiting = this.openNow.flatMap((open): UnfinishedOrder[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);

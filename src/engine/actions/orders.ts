@@ -16,7 +16,7 @@ export function adminRequest(region: RegionId, step: Step | Order): AdminRequest
   return { kind: 'pd.admin', bytes: ORDER_BYTES, region, step };
 }
 
-/** Sends PD a request without tracking the result. Used by the run's own churn. */
+/** Sends PD a request without tracking the result. Used for the splits, merges and other Region changes that a run makes by itself. */
 export function askPd(region: RegionId, step: Step | Order, world: World): void {
   tell(pdLeader(world), adminRequest(region, step), world);
 }

@@ -14,7 +14,7 @@ import type { Run, RunChecker } from '../run/run.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import { indexToDrop } from '../history/thinning.ts';
 
-/** The number of records between two copies of the analysis. Checking this many again takes well under a second. */
+/** The number of trace records between two saved copies of the analysis. Checking this many records again takes well under a second. */
 const RECORDS_BETWEEN = 8_000;
 /**
  * The memory budget of all copies of the analysis. The sizes below estimate a copy that is far from its neighbours, measured on 9 stores
@@ -25,8 +25,8 @@ const BYTES_PER_PEER = 6_500;
 /** The memory that a copy of the analysis needs per trace record, for written keys and their versions. */
 const BYTES_PER_RECORD = 1;
 /**
- * The lowest limit on copies of the analysis: the empty first one, the two newest, and one in between, which a lower limit would always
- * drop.
+ * The smallest allowed limit on the number of saved copies of the analysis: the empty first one, the two newest, and one in between, which
+ * a lower limit would always drop.
  */
 const COPIES_MIN = 4;
 const COPIES_MAX = 400;
@@ -109,7 +109,7 @@ export class AnalysisHistory implements RunChecker {
     return this.findings.violations(world.traceLength);
   }
 
-  /** A witness that repeats earlier findings but runs no checks, for temporary copies of the run. */
+  /** A checker that repeats earlier findings but runs no checks, for temporary copies of the run. */
   get memory(): RunChecker {
     const { findings } = this;
     return {

@@ -71,7 +71,7 @@ export class Analysis {
   readonly series: Series;
   readonly heat: HeatMapRecorder;
   readonly totals: Totals;
-  /** Answered operations, and the latencies of change capture and of replication. Collected only for the page. */
+  /** Answered operations, and the latencies of change capture and of replication. Collected only for the web UI. */
   readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', Observations>>;
   readonly collector: Collector;
   readonly alerts: Alerts;
@@ -79,7 +79,7 @@ export class Analysis {
   readonly transactions: TransactionMeter;
   /** When each open transaction got its start ts, by request id; removed at its first read. */
   private readonly reading: Map<number, SimTime>;
-  /** Counts the Regions and replicas of an imported cluster for the page; null in any other run. */
+  /** Counts the Regions and replicas of a cluster imported from a real one, for the web UI; null in any other run. */
   readonly counter: ImportedClusterCounter | null;
   marks: readonly MarkRow[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
@@ -311,7 +311,7 @@ export class Analysis {
     this.totals.read.add(event.latencyUs);
   }
 
-  /** Counts a transaction's read. The latency of a reader client is left out, because each reader has its own statistics. */
+  /** Counts a transaction's read. The latency of a dedicated read client is left out, because each such client has its own statistics. */
   private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
     if (isReader(client)) {
       this.onAnswer(at);

@@ -29,7 +29,7 @@ export class Bucket {
   /** The data at risk (`atRiskUs`) and the traffic totals (`sent`) at the bucket's last sample; −1 and null without a sample. */
   atRiskUs = -1;
   sent: TrafficTotals | null = null;
-  /** Largest age of each materialized view, and largest latency of each reader, µs. */
+  /** The largest age of each materialized view, and the largest latency of each read client, in µs. */
   peaks: Map<AgeId | ReadId, number> | null = null;
 
   onPeak(id: AgeId | ReadId, us: number): void {

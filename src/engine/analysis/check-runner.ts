@@ -28,7 +28,7 @@ const TXN_STEP = 2;
 /** The checks that read one kind of record, indexed by a combination of the bits `WRITE` and `TXN_STEP`. */
 type Readers = readonly (readonly Check[])[];
 
-/** What one check found after one action had forfeited its guarantee. */
+/** What one check found after a user's action had voided the guarantee that it checks. */
 interface Consequence {
   readonly first: Violation;
   readonly cause: CausingCommand;
@@ -41,11 +41,11 @@ interface Consequence {
  */
 export class CheckRunner {
   readonly basis: SharedCheckState;
-  /** If true, findings count as violations even after an action has forfeited their guarantee. */
+  /** If true, a check's findings count as violations even after a user's action has voided the guarantee that it checks. */
   isStrict = false;
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
-  /** The few checks that have a `waits` flag. */
+  /** The few checks that can ask to see every record for a while, by setting their `waits` flag. */
   private readonly waiters: readonly Check[];
   private counts: number[];
   private kept: readonly Violation[] = [];
@@ -95,7 +95,7 @@ export class CheckRunner {
     return this.kept;
   }
 
-  /** Whether a check has found something after an action had forfeited its guarantee. */
+  /** True if a check has found something after a user's action had voided the guarantee that it checks. */
   get hasConsequences(): boolean {
     return this.consequences.length > 0;
   }

@@ -66,7 +66,7 @@ interface Stood {
 export class Findings {
   private found: RecordViolations[] = [];
   private stood: Stood[] = [];
-  /** For each entry of `stood`, the counts of all checks: evaluations, then violations. */
+  /** For each saved check result in `stood`, the counts of all checks: evaluations, then violations. */
   private counts = new DeltaLists();
   private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 

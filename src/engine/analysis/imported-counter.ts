@@ -74,7 +74,7 @@ export class ImportedClusterCounter {
       doneAt,
       obstacle,
     };
-    // The counts of every sample are kept for seeks, so equal counts share one object.
+    // The counts of every sample are kept for seeking back, so unchanged counts reuse the previous object.
     if (!samePlain(before, counts))
       this.counts = samePlain(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
     const last = this.points.at(-1);
@@ -152,7 +152,7 @@ function outageAfter(
   return stopped === 0 ? { ...before, until: now } : { ...before, peak: Math.max(before.peak, stopped) };
 }
 
-/** A rehearsal's progress as one number: stores restarted, or replicas moved and dropped. */
+/** The progress of a rehearsed maintenance operation as one number: stores restarted, or replicas moved and dropped. */
 function doneBy(rehearsal: RehearsalProgress, scenario: ScenarioDoc): number {
   return rehearsesRestart(scenario) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
 }

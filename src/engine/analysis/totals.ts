@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 /** Counts and latencies over a whole run. Times are in µs. */
 export class Totals {
   write = new QuantileSketch();
-  /** The latency of gets and of transactions' reads, except those of reader clients. */
+  /** The latency of gets and of transactions' reads, except transactions of dedicated read clients. */
   read = new QuantileSketch();
   gets = 0;
   prePropose = new QuantileSketch();

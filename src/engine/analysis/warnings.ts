@@ -20,7 +20,7 @@ import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
 
-/** Returns a report's warnings: facts that violate no guarantee, but that its reader would want to know. */
+/** Returns a report's warnings: facts that violate no guarantee but are worth knowing, such as outages and commands that had no effect. */
 export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>

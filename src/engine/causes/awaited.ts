@@ -46,10 +46,10 @@ import {
 /** The most locks followed through transactions that wait for each other, since a person has to read the chain. */
 const LOCKS_MAX = 4;
 
-/** The start timestamps of the transactions whose locks have been followed so far. */
+/** The start timestamps of the transactions whose locks the search for a cause has followed so far. */
 type Holders = readonly Ts[];
 
-/** Returns the worst obstacle to the replies that `asker` awaits. */
+/** Returns what most delays the replies that `asker` awaits; null if nothing does. */
 export function awaitedObstacle(
   asker: ProcessId,
   all: readonly AwaitedReply[],

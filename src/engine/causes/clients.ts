@@ -127,7 +127,7 @@ export function slowRequests(client: Process, at: RunMoment) {
     });
 }
 
-/** Returns why a reader gets no answer; null while it gets answers, or has nothing left to read. */
+/** Returns why a read client gets no answer; null while it gets answers, or has nothing left to read. */
 export function readerCause(reader: Process, at: RunMoment): Cause | null {
   const { world, run } = at;
   const actor = readerActor(reader);
@@ -144,7 +144,7 @@ export function readerCause(reader: Process, at: RunMoment): Cause | null {
     : null;
 }
 
-/** Returns why a reader's last read failed. A read that is rejected at once leaves no open request to follow. */
+/** Returns why a read client's last read failed. A read that is rejected at once leaves no open request to examine. */
 function ofLastRead(reader: Process, at: RunMoment): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;

@@ -18,7 +18,7 @@ import type { RunMoment } from './run-moment.ts';
 import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 
-/** Returns what keeps an order from being carried out. */
+/** Returns what keeps an operator's request from being carried out. */
 export function orderObstacle(order: Order, at: RunMoment): MaybeObstacle {
   switch (order[0]) {
     case 'operator':

@@ -14,9 +14,12 @@ import type { RunMoment } from './run-moment.ts';
 
 /** Roughly how many times a request or a round of Raft passes through a slow link or disk. */
 const PASSES = 4;
-/** The weight of message loss. A loss breaks a connection and causes a backoff, so 5 % loss weighs as much as a second. */
+/**
+ * The delay in µs that message loss is taken to explain, per part per million. A loss breaks a connection and causes a backoff, so 5 % loss
+ * counts as a second.
+ */
 const LOSS_US_PER_PPM = 20;
-/** A fault that adds less delay than this is ignored, since it makes nothing late. */
+/** A fault that adds less delay than this is never named as the cause of a wait. */
 const SLOW_MIN_US = 5_000;
 
 export function processObstacle(id: ProcessId, { world, run }: RunMoment): MaybeObstacle {

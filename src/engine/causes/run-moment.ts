@@ -10,7 +10,7 @@ import { regionsOf } from '../servers/regions.ts';
 /** A run at one moment, with a cache for the search for causes. Many waits lead to the same Region or link, so each is looked up once. */
 export class RunMoment {
   readonly world: World;
-  /** True if a process is stopped or a fault is active. Otherwise only what is late needs to be examined. */
+  /** True if a process is stopped or a fault is active. If false, the search for causes can skip whatever is on time. */
   readonly isDisturbed: boolean;
   private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
   private readonly known = new Map<string, unknown>();

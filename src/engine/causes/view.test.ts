@@ -7,7 +7,10 @@ import { viewCause } from './view.ts';
 
 const after = scriptRunnerFor(tinyScenario(), S);
 
-/** Builds a view's position. Its causes need only processes, so the small cluster's stand in for a streaming cluster's. */
+/**
+ * Builds a materialized view's position. Finding its cause needs only processes, so the test cluster's processes play the streaming
+ * cluster's servers.
+ */
 function viewHeldBy(last: ViewHoldReason | null, more: Partial<ViewPosition> = {}): ViewPosition {
   const view: Partial<ViewPosition> = {
     path: 'mv/v',

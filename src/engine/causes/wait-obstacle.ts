@@ -17,7 +17,7 @@ export type MaybeObstacle = WaitObstacle | null;
 
 /**
  * The weights of three classes of obstacle. A `stop` blocks all progress. A `step` of a recovery outweighs a link or disk that is only
- * slightly slow. `normalWork` also happens in a healthy cluster, so it explains a delay only if nothing else does.
+ * slightly slow. Normal `work` also happens in a healthy cluster, so it explains a delay only if nothing else does.
  */
 export const WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
@@ -136,7 +136,7 @@ export function withChainLink(link: ChainLink, found: MaybeObstacle): MaybeObsta
   return found && { ...found, chain: [link, ...found.chain] };
 }
 
-/** If `found` is a stop, records that the cluster gets around it by itself, by means of `end`. */
+/** If the obstacle `found` blocks all progress, records that the cluster gets around it by itself, by means of `end`. */
 export function endedBy(end: CauseEnd, found: MaybeObstacle, endsAt: SimTime | null = null): MaybeObstacle {
   return found !== null && isStop(found) ? { ...found, end, endsAt } : found;
 }

@@ -26,7 +26,7 @@ interface Judged {
   readonly analysis: Analysis;
 }
 
-/** The longest part of a run that a drill surveys, and the longest that a rehearsed recovery may take. */
+/** The longest part of a run that a disaster drill examines, and the longest that a recovery in the drill may take. */
 const SPAN_US = 120 * US_PER_S;
 const COPIES = 20;
 const MISSING_MAX = 200;
@@ -41,7 +41,7 @@ export class Drill {
   private readonly prospects: DisasterForecast[] = [];
   private readonly watermarks: LossEstimator;
   private readonly copies: Judged[];
-  /** The copy from which the last rehearsal began. The next rehearsal usually tries another recovery method at the same moment. */
+  /** The copy of the run from which the last trial recovery began. The next trial usually tries another recovery method at the same moment. */
   private last: Judged;
   private readonly untilUs: SimTime;
 
@@ -57,8 +57,8 @@ export class Drill {
   }
 
   /**
-   * Creates a drill. `checks` has the ids of the checks to run; all by default. The parts that the document and `recover` need must be
-   * loaded.
+   * Creates a disaster drill. `checks` has the ids of the checks to run; all by default. The lazily loaded code that the document and
+   * `recover` need must be loaded first.
    */
   static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
     const calm = {

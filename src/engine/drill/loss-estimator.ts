@@ -43,7 +43,7 @@ export class LossEstimator {
         if (event.changefeed !== this.followed) return;
         marks.checkpoint = event.checkpoint;
         if (this.logOf !== undefined) marks.flushed = maxTs(marks.flushed, event.resolved);
-        // Forget spans that were replaced by a new division, since they report no more.
+        // Forget spans that were replaced when the changefeed was split anew, since they report no more.
         for (const [span, ts] of this.spans) if (ts < event.checkpoint) this.spans.delete(span);
         return;
       case 'redo.durable':

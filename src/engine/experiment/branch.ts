@@ -10,7 +10,7 @@ import { hasReaders } from '../../scenario/workloads/traits.ts';
 export class Branch {
   readonly journal: Journal;
   private readonly reads: ReadsMeter | null;
-  /** The readers' metrics at each sample; readers are measured only at samples. */
+  /** The metrics of the read clients at each sample; they are measured only at samples. */
   private readonly readers: { readonly at: SimTime; readonly figures: readonly ReaderFigures[] }[] = [];
 
   /** `journal` belongs to the run that was copied. Metrics are counted from the time `from`. */
@@ -30,7 +30,7 @@ export class Branch {
     };
   }
 
-  /** Handles at most `itemsMax` items towards `until`. Returns true once the run is there, or has ended. */
+  /** Handles at most `itemsMax` queue items towards `until`. Returns true once the run has reached that time, or has ended. */
   advance(until: SimTime, itemsMax: number): boolean {
     return this.run.advance(until, itemsMax) < itemsMax;
   }

@@ -60,7 +60,10 @@ export class CommandFollower extends CommandWatcher {
     run.listener = (record) => this.note(record);
   }
 
-  /** Handles at most `itemsMax` items towards `until`. Returns true once the copy is there, or the write has ended. */
+  /**
+   * Handles at most `itemsMax` queue items towards `until`. Returns true once the copy of the run has reached that time, or the write has
+   * ended.
+   */
   advance(until: SimTime, itemsMax: number): boolean {
     const { run } = this;
     if (this.endedAt !== null || run.world.now >= until) return true;

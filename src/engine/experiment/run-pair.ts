@@ -55,7 +55,10 @@ export class RunPair {
     return this.with.run.state !== 'running';
   }
 
-  /** Handles at most `itemsMax` items in each copy towards `next`, and samples both there. Returns true once that is done. */
+  /**
+   * Handles at most `itemsMax` queue items in each copy of the run towards the time `next`, and samples both there. Returns true once that
+   * is done.
+   */
   advance(next: SimTime, itemsMax: number): boolean {
     if (!this.with.advance(next, itemsMax)) return false;
     const goal = this.hasEnded ? this.with.run.world.now : next;
@@ -90,8 +93,8 @@ export class RunPair {
 }
 
 /**
- * Subtracts the test writes' delays from the mean latencies. Under a light load, one delayed test write would suggest that all writes were
- * slower.
+ * Subtracts from the mean latencies the delays of the probe writes that are sent along with a command. Under a light load, one delayed
+ * probe would suggest that all writes were slower.
  */
 function withoutDelays(figures: ExperimentFigures, testWrites: readonly PairedWrite[]): ExperimentFigures {
   const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;

@@ -11,7 +11,7 @@ import {
   minExperimentUs,
 } from './settling.ts';
 
-/** A run's present lags, and its readers' gaps, in ms. */
+/** Builds a run's current lags, and the times for which its read clients have had no answer, in ms. */
 function figures(lags: Record<string, number>, gaps: Record<string, number> = {}, withoutServiceMs = 0) {
   return {
     lags: Object.entries(lags).map(([id, ms]) => ({ id, us: ms * MS, worstUs: ms * MS })),

@@ -13,11 +13,11 @@ import { RunMoment } from '../causes/run-moment.ts';
 import { LAG_MIN_US } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 
-/** The conditions under which an experiment may close. */
+/** The conditions under which the comparison of a run with and without some commands may end. */
 
 /**
- * The minimum length of an experiment with a fault, which does harm only when a timeout or lease expires, and (`VIEWS_US`) with views,
- * which fall behind only over several barriers.
+ * The minimum length of a comparison with and without a fault (`LASTING_US`), which shows its effect only when a timeout or lease expires,
+ * and of one with materialized views (`VIEWS_US`), which fall behind only over several barriers.
  */
 const LASTING_US = 3_000_000;
 const VIEWS_US = 6_000_000;
@@ -34,7 +34,10 @@ export class CatchUpTracker {
   at: SimTime | null = null;
   private wasBehind = false;
 
-  /** Takes one sample of both runs; true if no changefeed, view or reader is behind, or has only just caught up. */
+  /**
+   * Takes one sample of the runs with and without the commands. Returns false while a changefeed, view or read client is behind with the
+   * commands, or the changefeeds have only just caught up.
+   */
   compare(own: Compared, without: Compared, changefeeds: readonly ChangefeedId[], now: SimTime): boolean {
     const excess = own.lags.map(({ id, us }) => ({
       id,
@@ -77,7 +80,7 @@ export function livesOnCachedTimestamps(run: Run): boolean {
   return lost !== null && isStop(lost) && needsAction(lost);
 }
 
-/** The minimum time for which an experiment stays open. */
+/** The minimum time for which the runs with and without these commands are compared. */
 export function minExperimentUs(
   commands: readonly ScenarioCommand[],
   { cluster, config }: ScenarioDoc,

@@ -7,8 +7,8 @@ import { hasFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
 /**
- * A test write counts as slowed from this multiple of both its latency in the other run and the median latency. Jitter alone stays below
- * this.
+ * A probe write sent along with a command counts as slowed from this multiple of both its latency without the command and the median
+ * latency. Jitter alone stays below this.
  */
 const SLOWED_FACTOR = 1.5;
 

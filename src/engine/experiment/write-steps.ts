@@ -69,7 +69,7 @@ export class WriteSteps {
   }
 }
 
-/** The changefeed that the stage shows by default. */
+/** The run's first changefeed, which the cluster diagram shows by default. */
 export function firstChangefeedOf({ conductor }: Run): ChangefeedId | undefined {
   return [...conductor.askedAt.keys()][0];
 }

@@ -12,7 +12,7 @@ export type ReachedTs = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
   readonly at: SimTime;
-  /** The position reached at this step; null if the changefeed or view ceased to exist. */
+  /** The timestamp and age reached at this step of the log; null if the changefeed or view ceased to exist. */
   readonly checkpoint: Checkpoint | null;
 }
 
@@ -31,11 +31,11 @@ export const START_TS_US = 100 * US_PER_MS;
 export class AgeLog {
   constructor(
     private steps: Step[] = [],
-    /** When the start-up was first seen to be late or held up by a failure; Infinity if never. */
+    /** When the start-up of the changefeed or view was first seen to be late or held up by a failure; Infinity if never. */
     private delayedAt: SimTime = Infinity,
   ) {}
 
-  /** Logs the position at `at`, unless its age has merely grown with time. A jump of PD's clock is logged as a step too. */
+  /** Logs a checkpoint's timestamp and age at `at`, unless the age has merely grown with time. A jump of PD's clock is logged too. */
   note(at: SimTime, reached: ReachedTs | null): void {
     const { steps } = this;
     const last = steps.at(-1)?.checkpoint ?? null;
@@ -53,7 +53,7 @@ export class AgeLog {
     steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
   }
 
-  /** When the position first had a timestamp; Infinity if it has had none. */
+  /** When the checkpoint first had a timestamp; Infinity if it has had none. */
   get startedAt(): SimTime {
     return (
       this.steps.find(({ checkpoint }) => checkpoint !== null && checkpoint.ts !== TS_ZERO)?.at ?? Infinity
@@ -61,8 +61,8 @@ export class AgeLog {
   }
 
   /**
-   * True if, by `until` or its own end, the position has made only its start-up steps and has then waited for most of its life. False if it
-   * stalls after regular steps, since it has then completed a period.
+   * True if, by `until` or its own end, the checkpoint has made only its start-up steps and has then waited for most of its life. False if
+   * it stalls after regular steps, since it has then completed a period.
    */
   isInFirstPeriod(until: SimTime): boolean {
     const steps = this.steps.slice(0, this.indexAt(until) + 1);
@@ -72,7 +72,7 @@ export class AgeLog {
     return end - last.at > last.at - first.at;
   }
 
-  /** True if the position has existed since the run began, is still at its start ts, and has not been delayed so far. */
+  /** True if the checkpoint has existed since the run began, is still at its start ts, and has not been delayed so far. */
   get isStartingOnTime(): boolean {
     return this.delayedAt === Infinity && this.steps[0]?.at === 0 && !this.steps.some(hasLeftStart);
   }
@@ -82,8 +82,8 @@ export class AgeLog {
   }
 
   /**
-   * Returns the log without the initial wait that every run has. The wait is kept if it was delayed, or if no whole period has followed it
-   * by `to`.
+   * Returns the lag log without the wait for the first checkpoint, which every run has. That wait is kept if it was delayed, or if no whole
+   * checkpoint period has followed it by `to`.
    */
   withoutUsualStart(to: SimTime): AgeLog {
     const { steps } = this;
@@ -104,7 +104,7 @@ export class AgeLog {
     return greatest([this.ageAt(to), ...this.peaks(from, to)]);
   }
 
-  /** The median of the ages just before each step in the range. */
+  /** The median of the checkpoint's ages just before each of its advances in the time range. */
   medianPeak(from: SimTime, to: SimTime): number | null {
     const peaks = this.peaks(from, to).sort((a, b) => a - b);
     return peaks[Math.floor(peaks.length / 2)] ?? null;
@@ -127,7 +127,7 @@ export class AgeLog {
     return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
   }
 
-  /** Returns the age just before each step after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
+  /** Returns the checkpoint's age just before each of its advances after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
   peaksAndPresent(from: SimTime, to: SimTime): LagPoint[] {
     const steps = this.curve(from, to)?.points.flatMap(({ at }) => (at > from ? at - 1 : [])) ?? [];
     return [...steps, to].flatMap((at) => {

@@ -26,7 +26,10 @@ export interface RangeObservations {
   readonly to: SimTime;
 }
 
-/** A time series of integers. A range is summed from full blocks, which clones share, and value by value at its ends. */
+/**
+ * A time series of integers. A query over a time range merges the sketches of whole blocks, which clones share, and adds single values at
+ * the range's ends.
+ */
 export class Observations {
   private blocks: readonly Block[] = [];
   private newest: Values = { moments: [], values: [] };
@@ -68,7 +71,7 @@ export class Observations {
     return found;
   }
 
-  /** False if an end of the range lies inside a block that has only its sketch left. */
+  /** False if an end of the time range lies inside an old block that has only its quantile sketch left, so that the result is approximate. */
   isExact(from: SimTime, to: SimTime): boolean {
     return !this.blocks.some(
       (block) =>

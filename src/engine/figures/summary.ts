@@ -70,8 +70,8 @@ function observedIn(
     cdc: carried.between(from, to).sketch,
     replicaLag: replicated.between(from, to).sketch,
     atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
-    // With a redo log or syncpoints, the loss is unknown until a recovery begins: before that the report counts what downstream lacks, not
-    // what the method will lose.
+    // With a redo log or syncpoints, the data loss is unknown until a recovery begins: before that the report counts what the downstream
+    // cluster lacks, not what the recovery method will lose.
     loss: isPrepared && recovery?.way === null ? null : recovery,
   };
 }

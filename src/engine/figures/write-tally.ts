@@ -4,7 +4,7 @@ import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
 import { Observations } from './observations.ts';
 
-/** A write that took longer than distance explains. `n` is the sequence number of the event that ended it. */
+/** A write that took longer than the network distances explain. `n` is the sequence number of the event that ended it. */
 interface Wait {
   readonly n: WriteEvent['n'];
   readonly request: number;

@@ -20,7 +20,10 @@ function raft(seq: number, cause: number, way: string, type: string, fields: obj
   return sentItem(seq, cause, way, 'raft.batch', { items: [{ region, message }] });
 }
 
-/** Returns the sequence numbers of the messages that are drawn, if the flow's only step happens while `step` is handled. */
+/**
+ * Returns the sequence numbers of the messages that a command's message diagram draws, if the command's only step happens while the item
+ * `step` is handled.
+ */
 function chosen(step: FlowItem, others: readonly FlowItem[], to = step.at): number[] {
   const { seq: item, cause, at, process: by } = step;
   const event = { kind: 'process.resumed', process: by } as const;

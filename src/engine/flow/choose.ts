@@ -8,8 +8,8 @@ import type { FlowSubject } from './subject.ts';
 
 /**
  * Chooses the messages to draw for a command, by one rule for all kinds of action. Causal chains alone would mislead, because a store's
- * poll is caused by whichever message armed it. Matching the command's subject alone would include every heartbeat about it. So the rule
- * combines both.
+ * poll is caused by whichever message armed it. Matching the command's Regions, spans or key alone would include every heartbeat about
+ * them. So the rule combines both.
  */
 export function chooseMessages(
   items: readonly FlowItem[],
@@ -57,7 +57,7 @@ class Choice {
   private readonly effects = new Map<number, FlowItem[]>();
   private readonly partsBySeq = new Map<number, readonly MessagePart[]>();
   private readonly all: readonly MessagePart[];
-  /** The messages that name the subject, except periodic ones and Region heartbeats. */
+  /** The messages that name the command's Regions, spans or key, except periodic messages and Region heartbeats. */
   private readonly news: readonly MessagePart[];
   private readonly chosen = new Set<MessagePart>();
   private readonly visited = new Set<number>();
@@ -87,7 +87,10 @@ class Choice {
       .sort((a, b) => a.at - b.at || a.item.seq - b.item.seq);
   }
 
-  /** Chooses the messages on an item's chain of causes. `isOwn` is true if the item itself is known to belong to the flow. */
+  /**
+   * Chooses, for drawing, the messages on a queue item's chain of causes. `isOwn` is true if the item itself is known to belong to the
+   * command.
+   */
   addCauses(seq: number, isOwn = false): void {
     // Iterate rather than recurse, since a chain can be longer than the stack is deep.
     let item = this.items.get(seq);
@@ -98,8 +101,8 @@ class Choice {
   }
 
   /**
-   * Chooses the messages that a step's process sends immediately. A tick sends many, so from a tick only those that name the subject are
-   * chosen.
+   * Chooses, for drawing, the messages that a process sends while it handles item `seq`. A tick sends many, so from a tick only those that
+   * name the command's Regions, spans or key are chosen.
    */
   addEffects(seq: number): void {
     const isTick = (this.items.get(seq)?.timer ?? 'poll') !== 'poll';
@@ -113,7 +116,10 @@ class Choice {
     }
   }
 
-  /** Chooses the first message of each label that names the subject, because queues and ticks break the chains of causes. */
+  /**
+   * Chooses, for drawing, the first message of each label that names the command's Regions, spans or key, because queues and ticks break
+   * the chains of causes.
+   */
   addFirstOfEachLabel(to: SimTime): void {
     const labels = new Set(this.parts.map(({ label }) => label));
     for (const part of this.news) {
@@ -202,7 +208,7 @@ class Choice {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
-      // A timer's work is also caused by the messages about the subject that arrived while the timer was pending.
+      // A timer's work is also caused by the messages about the command's Regions, spans or key that arrived while the timer was pending.
       for (const part of this.news) {
         const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
         if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))

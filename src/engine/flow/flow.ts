@@ -8,9 +8,9 @@ import type { MessagePart } from './parts.ts';
 import type { Recording } from './recorder.ts';
 import { similarRecords, recordsOfSteps, subjectOf } from './subject.ts';
 
-/** How long the recording continues after the last step, whose immediate effects may first wait for a disk. */
+/** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;
-/** If a flow has more arrows than this, it follows only each step's own record, and not similar records. */
+/** If a command's message diagram has more arrows than this, it follows only each step's own trace record, and not similar records. */
 const ARROWS_MAX = 32;
 /** A message that is sent more often than this between two steps is drawn once, with its count. */
 const REPEATS_MAX = 3;
@@ -19,7 +19,7 @@ const WOKEN_US = 5_000;
 
 const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
 
-/** The time up to which a flow must be recorded. */
+/** The time up to which messages must be recorded to draw a command's message diagram. */
 export function recordedUntil(spec: FlowSpec): SimTime {
   return lastStepAt(spec) + TAIL_US;
 }

@@ -30,7 +30,10 @@ export function rankOf({ kind, cluster }: Process): number {
   return (cluster === 'recovery' ? 10 : 0) + serverKind(kind).rank;
 }
 
-/** Returns a process's role for the flow's subject, such as leader or owner, just before `from` and after each change up to `to`. */
+/**
+ * Returns a process's role for the Regions and spans that a command concerns, such as leader or owner, just before `from` and after each
+ * change up to `to`.
+ */
 export function rolesOf(
   process: ProcessId,
   { before, records }: Recording,

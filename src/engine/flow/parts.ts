@@ -10,12 +10,12 @@ import type { FlowSubject } from './subject.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
-/** Kinds of periodic message, which are drawn only if a step waited for one. */
+/** Kinds of periodic message, which a command's message diagram draws only if one of its steps waited for them. */
 const ROUTINE =
   /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
 const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 
-/** A message, or one message of a Raft batch, with the properties that decide whether a flow draws it. */
+/** A message, or one message of a Raft batch, with the properties that decide whether a command's message diagram draws it. */
 export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
   readonly item: FlowItem;
   readonly kind: string;
@@ -25,7 +25,7 @@ export interface MessagePart extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'due
   /** The id that a request shares with its reply; undefined if the message has none. */
   readonly call: unknown;
   readonly raft: { readonly group: number; readonly message: RaftMessage } | null;
-  /** Whether the message names the flow's subject, another key of the subject's Regions, another Region, or nothing. */
+  /** What the message names: the Regions, spans or key that the command is about (`subject`), another key, another Region, or nothing. */
   readonly names: 'subject' | 'other-key' | 'other-region' | 'nothing';
   readonly isSilent: boolean;
   readonly isRoutine: boolean;

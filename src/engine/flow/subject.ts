@@ -12,7 +12,7 @@ export interface FlowSubject {
   readonly isPd: boolean;
 }
 
-/** Returns the trace record of each step; null for a step that is the command itself. */
+/** Returns the trace record of each step of a command; null for a step that is the command itself. */
 export function recordsOfSteps(
   { action, from, steps }: FlowSpec,
   records: readonly TraceRecord[],

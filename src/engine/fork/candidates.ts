@@ -3,8 +3,9 @@ import { GUARDED_RULES, ruleHolds } from '../../scenario/rules/index.ts';
 import type { SlicedWork } from './work.ts';
 
 /**
- * Returns the rules that are off, likeliest cause of a violation of `check` first. Any rule changes the timing, and may avoid a race
- * by chance. So the rules that this check guards go first, and among equals those that were switched off precede those that are off by default.
+ * Returns the protocol rules that are off, likeliest cause of a violation of `check` first. Any rule changes the timing, and may avoid a
+ * race by chance. So the rules that this check guards go first, and among equals those that were switched off precede those that are off by
+ * default.
  */
 export function candidateRules(rules: RuleSet, check: string): string[] {
   const rank = ({ id, guards }: (typeof GUARDED_RULES)[number]) =>

@@ -4,7 +4,7 @@ import { cardsOf } from './cards.ts';
 import type { HandledItem } from './recording.ts';
 import { deliveryOf, searchOf, timesOf, workOf } from './testing.ts';
 
-/** Draws the records that are marked with `*`, and the rule's step. */
+/** Builds the event cards for the records marked `*`, and for the step at which the disabled rule matters. */
 function drawn(trace: string, items: Readonly<Record<number, HandledItem>> = {}) {
   const search = searchOf(trace, '', items);
   const chosen = search.cards.flatMap(({ isStep, events }) => (isStep ? [] : events));

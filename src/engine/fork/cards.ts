@@ -9,7 +9,7 @@ import { ofKind, type CardRecord } from './lookups.ts';
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
-/** Builds the cards of an explanation from the chosen events, and the arrows for the messages between the cards. */
+/** Builds the cards that explain a violation, one per chosen event, and the arrows for the messages between the cards. */
 export function cardsOf(
   { broken: { records, items }, step }: StepSearchResult,
   { history, instead }: ChosenEvents,

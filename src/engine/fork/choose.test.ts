@@ -4,7 +4,7 @@ import { chooseEvents, recordsBefore } from './choose.ts';
 import type { RuleEventKinds } from './rule-events.ts';
 import { searchOf, timesOf } from './testing.ts';
 
-/** Its evidence is the last two writes of key `a`, and the last read. */
+/** A stale-read violation, whose evidence is the last two writes of key `a` and the last read. */
 const STALE_READ = violationOf(100, 'linearizability.read', 'a');
 const END = `
   90 client-1 client.acked request=7 op=get key=a value=old

@@ -6,13 +6,13 @@ import type { StepSearchResult } from './search.ts';
 import { namedWrite, ofKind, type CardRecord } from './lookups.ts';
 import { evidenceLookupsOf } from './evidence.ts';
 
-/** The maximum number of cards in an explanation, including the card of the rule's step. */
+/** The maximum number of event cards that explain a violation, including the card of the step at which the disabled rule matters. */
 const CARDS_MAX = 6;
 
 export const FAULT_EVENT_KINDS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
 
 export interface ChosenEvents {
-  /** The chosen events of the run without the rule, in trace order. Events of the rule's step share one card. */
+  /** The chosen events of the run with the protocol rule off, in trace order. Events of the step at which the rule matters share one card. */
   readonly history: readonly CardRecord[];
   readonly instead: readonly CardRecord[];
 }
@@ -57,7 +57,7 @@ export function chooseEvents(
   evidence.forEach(add);
   for (const kind of concerns.before ?? []) add(best(before, [kind]));
   for (const kind of concerns.after ?? []) add(best(step === null ? before : after, [kind]));
-  // Faults of one moment share a card.
+  // Faults of one moment share a card in the explanation.
   const isNew = (record: TraceRecord) =>
     ![...chosen].some(({ at, event }) => at === record.at && event.kind === record.event.kind);
   const commanded = new Set(

@@ -15,12 +15,12 @@ const DIRECT: readonly TraceKind[] = [
   'process.started',
 ];
 
-/** Commands that stop several processes, so that a card with one crash does not show all that they do. */
+/** Commands that stop several processes, so that one crash event in an explanation does not show all that they do. */
 const OF_MANY = new Set<ScenarioCommand['do'] | undefined>(['killAz', 'disaster', 'rollingRestart']);
 
 /**
- * Returns the records without the faults, stops and starts of commands that the violation does not need, so that no card shows those
- * events.
+ * Returns the records without the faults, stops and starts of commands that the violation does not need, so that its explanation omits
+ * those events.
  */
 export function withoutUnneededFaults(
   records: readonly TraceRecord[],
@@ -34,7 +34,7 @@ export function withoutUnneededFaults(
   });
 }
 
-/** Returns the indexes of the needed commands that no card shows. */
+/** Returns the indexes of the commands that a violation needs but that no card of its explanation shows. */
 export function commandsNotOnCards(
   cards: readonly EventCard[],
   records: readonly TraceRecord[],

@@ -16,9 +16,9 @@ export { findRule, judgeRule } from './rule.ts';
 export type { SlicedWork } from './work.ts';
 
 export interface Failure {
-  /** The scenario of the run with the rule off. */
+  /** The scenario of the failing run, with the protocol rule off. */
   readonly scenario: ScenarioDoc;
-  /** The id of the rule that is off; null if no rule prevents the violation. */
+  /** The id of the protocol rule that is off; null if no rule prevents the violation. */
   readonly rule: string | null;
   readonly harm: TimedViolation;
   /** All violations of the run, up to the one that is explained. */

@@ -18,8 +18,8 @@ export interface NeededCommands {
 }
 
 /**
- * Finds the commands that a violation needs. The hunt's shrinker chooses which to leave out, and `retry` reports whether the same failure
- * still occurs. The commands at the indexes `witnessed` are always kept, because the cards show their results.
+ * Finds the commands that a violation needs. The shrinker chooses which to leave out, and `retry` reports whether the same failure still
+ * occurs. The commands at the indexes `witnessed` are always kept, because the explanation shows their results.
  */
 export function* findNeededCommands(
   scenario: ScenarioDoc,
@@ -30,8 +30,8 @@ export function* findNeededCommands(
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
   const ends = faultEndsOf(scenario.commands).filter((_, i) => places.includes(i));
-  // Continuations and later commands stay: without a continuation the load differs, and without later commands the run may end before the
-  // violation. Later commands are delayed until after a trial, so that none can substitute for a command that is left out.
+  // `continueRun` and later commands stay: without `continueRun` the load differs, and without later commands the run may end before the
+  // violation. Later commands are delayed until after the trial run, so that none can substitute for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>

@@ -17,10 +17,16 @@ const KEYS = ['key', 'keys'];
 const STAMPS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
 const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 
-/** The bonus for an event of the rule's step. Only an event about the violation's key, timestamp or transaction outweighs it. */
+/**
+ * The relevance bonus for an event of the step at which the disabled rule matters. It is less than the weight of a shared key, timestamp or
+ * transaction.
+ */
 export const RULE_STEP_BONUS = 7;
 
-/** Changes of leadership. The newest one matters whichever process it happened to, so the rule's process gets no bonus. */
+/**
+ * Changes of leadership. The newest one matters whichever process it happened to, so the process that checked the disabled rule gets no
+ * relevance bonus.
+ */
 const HANDOVERS: readonly string[] = [
   'raft.role-changed',
   'pd.elected',
@@ -91,7 +97,10 @@ export function unrelatedTo(
     (differs(valuesOf(event, KEYS), keys) || differs(valuesOf(event, REGIONS), regions));
 }
 
-/** False for routine events that no card should show, such as a peer becoming a follower, or a process's first start. */
+/**
+ * False for routine events that the explanation of a violation should not show, such as a peer becoming a follower, or a process's first
+ * start.
+ */
 export function isTurningPoint({ at, by, event }: CardRecord): boolean {
   switch (event.kind) {
     case 'raft.role-changed':

@@ -8,13 +8,19 @@ import type { SlicedWork } from './work.ts';
 
 const KEYFRAMES_MAX = 24;
 
-/** Runs a document with fewer commands, and returns whether the same failure occurs and how many events that took. It yields `share`. */
+/**
+ * Runs a document with fewer commands, and returns whether the same failure occurs and how many events that took. It yields `share` as its
+ * progress.
+ */
 export type Retrial = (
   scenario: ScenarioDoc,
   share: number,
 ) => SlicedWork<{ readonly fails: boolean; readonly events: number }>;
 
-/** Returns the retrials for one violation. Runs that share their first commands agree up to the next one, so each continues from a keyframe of an earlier run. */
+/**
+ * Returns a function that reruns a scenario with fewer commands and looks for the same violation. Runs that share their first commands
+ * agree up to the next one, so each continues from a saved copy of an earlier run.
+ */
 export function retrialsOf({ commands }: ScenarioDoc, harm: TimedViolation): Retrial {
   const keyframes = new Map<string, Trial>();
   const isHarm = (found: TimedViolation) => isSameFailure(found, harm, commands);

@@ -2,9 +2,9 @@ import type { CardKind } from '../../model/fork.ts';
 
 /** The kinds of events that explain a rule, besides the events that its violation names. A kind that is listed twice yields two events. */
 export interface RuleEventKinds {
-  /** Kinds of events to show from the rule's step or from before it. */
+  /** Kinds of events to show from the step at which the disabled rule matters, or from before it. */
   readonly before?: readonly CardKind[];
-  /** Kinds of events to show from between the rule's step and the violation. */
+  /** Kinds of events to show from between the step at which the disabled rule matters and the violation. */
   readonly after?: readonly CardKind[];
   /** The kind of event that shows the rule working, in the run with the rule on. */
   readonly instead?: CardKind;

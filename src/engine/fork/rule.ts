@@ -43,7 +43,10 @@ export function* judgeRule(scenario: ScenarioDoc, rule: string): SlicedWork<Rule
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
-/** Returns the run's first violation. If it has none, returns each check's first finding of damage (a guarantee that a command forfeited). */
+/**
+ * Returns the run's first violation. If it has none, returns each check's first finding against a guarantee that a user's command had
+ * voided.
+ */
 function* firstHarms(scenario: ScenarioDoc): SlicedWork<TimedViolation[]> {
   const trial = Trial.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);

@@ -12,7 +12,7 @@ import type { Fork, TimedViolation } from '../../model/fork.ts';
 export interface StepSearchResult {
   /** The recording of the run without the rule, up to the violation. */
   readonly broken: Pick<Recording, 'records' | 'items' | 'leases'>;
-  /** The step at which the rule matters; null if no step was confirmed. */
+  /** The simulation step at which switching the protocol rule on prevents the violation; null if no such step was confirmed. */
   readonly step: RuleCheck | null;
   /** The recording of the run with the rule on from `step`, or from the start if there is no step. */
   readonly saved: Pick<Recording, 'records' | 'leases'>;
@@ -65,7 +65,7 @@ export function* findRuleStep(
   const broken = new Recording(first, harmAt, probesLeases);
   const keyframes: Trial[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
-    // A keyframe that no check of the rule follows is dropped, since no trial would start from it.
+    // A saved copy of the run that no check of the rule follows is dropped, since no trial run would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
     keyframes.push(first.fork(Infinity));
     while (!first.advance(Math.floor((harmAt * part) / KEYFRAMES), PORTION_ITEMS))

@@ -7,7 +7,7 @@ import type { HandledItem } from './recording.ts';
 import type { StepSearchResult } from './search.ts';
 import type { SlicedWork } from './work.ts';
 
-/** Hand-written queue items and search results. All times are given in ms. Tests only. */
+/** Test helpers that build queue items and search results. All times are given in ms. */
 
 export const focusOf = ({ cards, records }: Trace, origin: TimedViolation): HistoryScope =>
   new HistoryScope(cards, origin, records);

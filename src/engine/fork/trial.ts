@@ -25,7 +25,10 @@ class Switch implements RuleSwitch {
   }
 }
 
-/** What a trial looks for. With `isForfeited`, guarantees that a command has forfeited also count as violated. */
+/**
+ * Which findings a trial run counts as violations. With `isForfeited`, findings against guarantees that a user's command has voided count
+ * too.
+ */
 export type ViolationScope = Pick<TimedViolation, 'isForfeited'>;
 
 /** A run with checks in which one rule is on only from a given step. A step is a queue item, a command or a sample. */

@@ -46,7 +46,7 @@ import { whyImpossible } from '../actions/index.ts';
 import { undoRowOf } from '../recovery/index.ts';
 import { relayingRowOf } from './relaying.ts';
 
-/** Builds the frame of a run at its current time: plain rows, made from each server's status. */
+/** Builds the snapshot of a run that the UI draws (a frame) at the current time: plain rows, made from each server's status. */
 export function frameOf(run: Run): Frame {
   const { world, watch, conductor, scenario } = run;
   const standing = run.witness?.standing(run) ?? NO_CHECK_RESULTS;
@@ -94,7 +94,7 @@ export function frameOf(run: Run): Frame {
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,
-    // Omit the caveat that nothing was judged: every run begins that way, and the outcome reports it.
+    // Omit the note that the checks had nothing to judge: every run begins that way, and the outcome reports it.
     caveats: caveats.filter(({ why }) => why !== 'idle'),
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
@@ -120,7 +120,10 @@ export function frameOf(run: Run): Frame {
   };
 }
 
-/** The tables of a frame; null without `cluster.tables`. The committed state comes from the checks, so it dates from their last sample. */
+/**
+ * The SQL tables in a snapshot of the run; null without `cluster.tables`. The committed state comes from the checks, so it dates from their
+ * last sample.
+ */
 export function tablesRow(
   run: Run,
   standing: CheckResults = run.witness?.standing(run) ?? NO_CHECK_RESULTS,
@@ -327,7 +330,7 @@ function checkpointOver(region: Region, changefeeds: readonly ChangefeedRow[], r
   return checkpoint ?? TS_ZERO;
 }
 
-/** The cause of the first waiting changefeed that covers the Region. */
+/** Returns why the first waiting changefeed that covers the Region waits; null if there is none. */
 function causeOver(region: KeyRange, waiting: ReadonlyMap<string, Cause>, run: Run): Cause | null {
   for (const [id, cause] of waiting) {
     const range = changefeedRange(id, run);

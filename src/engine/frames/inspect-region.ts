@@ -165,7 +165,7 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
     .map((pr) => fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))));
 }
 
-/** Describes where a follower gets its entries. `agentStore` is the store of its agent, if it has one. */
+/** Describes where a follower gets its entries. `agentStore` is the store of the follower that relays entries to it, if there is one. */
 function sourceOf(
   { state, agent, direct }: PeerDetail['status']['progress'][number],
   agentStore: StoreId,

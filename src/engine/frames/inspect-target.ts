@@ -68,7 +68,7 @@ export function definitionFacts(group: Statement, { columns, indexes, rows }: Sq
   ];
 }
 
-/** The first transactions of an undo, as SQL. */
+/** The first transactions with which the recovery tool undoes changes downstream, as SQL. */
 export function undoFacts(process: Process): InspectionFact[] {
   const txns = undoSqlOf(process)
     .split('BEGIN;\n')

@@ -15,7 +15,10 @@ import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 
 /** Flags what is late in the rows of a frame, so that the page needs no thresholds of its own. */
 
-/** The most Regions that get a cause in one frame. The page draws only a few, and a dead store can make thousands of Regions late. */
+/**
+ * The most Regions for which one snapshot of the run explains why they are late. The UI draws only a few, and a dead store can make
+ * thousands of Regions late.
+ */
 const CAUSES_MAX = 32;
 
 /**

@@ -4,7 +4,7 @@ import type { LogRead } from '../../systems/tikv/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { storeActor, storeOf, storeProcess } from '../servers/stores.ts';
 
-/** What the leader and the agents of one Region are doing now. */
+/** What the leader of one Region, and the followers that relay its entries within their zones (agents), are doing now. */
 export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): RelayingRow {
   const idOf = (process: string) => storeActor(world.process(process)).storeId;
   const messages = world
@@ -24,7 +24,7 @@ export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): 
   return { zones: leader === 0 ? [] : storeOf(world, leader).zoneTable(id), messages, reads };
 }
 
-/** True for a broadcast to an agent, or for an append that an agent sends in the leader's name. */
+/** True for a leader's broadcast to a relaying follower (an agent), or for an append that such a follower sends in the leader's name. */
 function isRelayed({ message: { type, entries }, fromStore }: RegionRaftMessage, sender: number): boolean {
   return type === 'MsgBroadcast' || (type === 'MsgApp' && fromStore !== sender && entries.length > 0);
 }

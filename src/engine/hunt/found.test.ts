@@ -10,7 +10,7 @@ const HLC_WITH_WRITES = [
   'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
 ];
 
-/** Failures that hunts have found with all rules on, each shrunk to a story, its script, the seconds to play, and settings. */
+/** Failures that random searches have found with all rules on, each shrunk to a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
   'the stream of schema changes gets its own window back': [
     'ddl-every-kind',

@@ -19,7 +19,7 @@ import { CHECKS } from '../../checks/index.ts';
 const AFTER_FAILURE_US = 2 * US_PER_S;
 const ROUND_END_US = 100 * US_PER_MS;
 
-/** Does one job of a hunt: plays the run, and if it fails, a control run with the rules of `job.control`. */
+/** Does one job of the random search for failures: plays the run, and if it fails, a control run with the rules of `job.control`. */
 export function doHuntJob(job: HuntJob): HuntAnswer {
   if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);
@@ -60,8 +60,8 @@ function playToEnd({ scenario }: HuntJob): HuntAnswer {
 }
 
 /**
- * Plays a hunt's run. One with random faults, or one that must drain, is played by `runTrial`; what that finds is then replayed as a link
- * would be.
+ * Plays one run of the random search for failures. A run with random faults, or one that must become idle, is played by `runTrial`; what
+ * that finds is then replayed as a shared link would be.
  */
 function play(job: HuntJob): HuntAnswer {
   const forViolation = job.goal.on === 'violation';

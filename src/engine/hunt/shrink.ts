@@ -9,7 +9,7 @@ export interface ShrinkResult {
   readonly tries: number;
 }
 
-/** Shrinks a trial's failing scenario on this thread, as a hunt does with its workers. */
+/** Shrinks a failing scenario on this thread, as the random search for failures does with its workers. */
 export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): ShrinkResult {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
   const first = doHuntJob({ ...judged, scenario, nemesis: false });

@@ -27,23 +27,23 @@ const JITTER_US = 50_000;
 export interface CausePeriod extends Omit<DisruptionCause, 'us'> {
   readonly to: SimTime;
   /**
-   * When the cause blocks, even if another cause hides it. A stop that needs an operator has blocked since it began, and a timer blocks
-   * until it expires.
+   * From when and until when the cause blocks progress, even if another cause hides it. A failure that needs an operator has blocked since
+   * it began, and a timer blocks until it expires.
    */
   readonly blocksSince: SimTime;
   readonly blocksUntil: SimTime;
 }
 
-/** The history of what has kept writes, one reader, one changefeed or one view waiting. */
+/** The history of what has kept writes, one read client, one changefeed or one view waiting. */
 export class CauseTrack {
-  /** The periods of each cause, sorted by their ends. Those of a lag do not overlap. */
+  /** The periods in which each cause of waiting applied, sorted by their ends. The periods of a changefeed's or view's lag do not overlap. */
   private holds: CausePeriod[] = [];
   private calmPeaks: LagPoint[] = [];
   /** The largest lag of a healthy cluster. It is used as the normal lag until that is known. */
   boundUs = 0;
   /**
-   * The healthy peak that was due when the lag was first held up, since such a lag has no healthy peaks. It replaces `boundUs` from then
-   * on.
+   * The lag peak that a healthy cluster would have reached when the lag was first held up, since a held-up lag has no healthy peaks. From
+   * then on it replaces `boundUs` as the estimate of the normal lag.
    */
   private duePeak: LagPoint | null = null;
   /** The time of the first sample at which the changefeed or view had a lag. */

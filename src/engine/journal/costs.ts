@@ -22,14 +22,14 @@ const SPIKE = { us: 150_000, share: 1 / 8 };
  */
 const START_US = 2_200_000;
 /**
- * A second failure is named if it has lasted this fraction of the first one's time. A recovery step alone is named if it explains this
- * fraction of the lag's rise.
+ * A second failure is named as a cause of a disruption if it has lasted this fraction of the first one's time. A recovery step alone is
+ * named if it explains this fraction of the lag's rise.
  */
 const SHARE = 1 / 4;
 /** A spike is followed back for at most this many peaks, since a lasting fault can keep it going for an hour. */
 const EARLIER_PEAKS_MAX = 100;
 
-/** Returns the periods in which writes, or a reader, were kept waiting. A period that began before `from` is returned whole. */
+/** Returns the periods in which writes, or a read client, were kept waiting. A period that began before `from` is returned whole. */
 export function outagesOf(track: CauseTrack, from: SimTime, to: SimTime): Disruption[] {
   const outages: { from: SimTime; to: SimTime; holds: CausePeriod[] }[] = [];
   for (const hold of track.between(0, to).sort((a, b) => a.from - b.from)) {

@@ -41,7 +41,7 @@ export class Journal {
   constructor(
     readonly waitsUs: number,
     readonly meter: Meter,
-    /** The history of reads; null in a run without readers, and in a branch. */
+    /** The history of reads; null in a run without read clients, and in a copy of the run that continues independently. */
     readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
   ) {}
@@ -65,7 +65,7 @@ export class Journal {
     if (this.copies.length > 2 * COPIES_KEPT) this.copies = this.copies.slice(-COPIES_KEPT);
   }
 
-  /** Call after each of the run's samples. A branch is not sampled. */
+  /** Records the reads and the causes of waits; call after each of the run's samples. It is not called for a copy of the run. */
   sample(run: Run): void {
     this.reads?.sample(run);
     this.causes.sample(run, this.meter);
@@ -129,7 +129,7 @@ export class Journal {
     });
   }
 
-  /** Returns the journal for a time range. Its metrics and costs count from `shownFrom`. */
+  /** Returns the recorded writes, lags and disruptions of a time range. The metrics and disruptions count from `shownFrom`. */
   window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
     const { writeP50Ms, failedWrites } = computeFigures(
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),

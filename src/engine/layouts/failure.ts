@@ -19,10 +19,10 @@ import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import { AckedWrites } from './writes.ts';
 
-/** An operator is needed if, at the end of the run, some Region has accepted no write for this long. */
+/** A failure counts as needing an operator if, at the end of the run, some Region has accepted no write for this long. */
 const STOPPED_US = 20 * US_PER_S;
 const SETTLED_US = 10 * US_PER_S;
-/** How long an operator's remedy may take (`STEP_DISPLAY_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
+/** How long an operator's remedy may take (`STEP_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
 const STEP_US = 60 * US_PER_S;
 const AFTER_STEP_US = 5 * US_PER_S;
 

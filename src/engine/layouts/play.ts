@@ -11,7 +11,10 @@ import { createEngine } from '../engine.ts';
 import { playFailure } from './failure.ts';
 import { AckedWrites } from './writes.ts';
 
-/** Plays one run of a layout. A failure means that the layout cannot be run, and says why in one line. */
+/**
+ * Plays one run of a cluster layout: healthy, with read clients, or with one failure. An error result says in one line why the layout
+ * cannot be run.
+ */
 export function playLayoutJob(job: LayoutJob): LayoutJobResult {
   const failure = failuresOf(job.layout).find(({ id }) => id === job.run);
   if (failure !== undefined) return playFailure(job, failure);

@@ -19,9 +19,9 @@ import { answersProbe, type Probe, probesOf, readProbesOf, requestOf } from './p
 /** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
 
-/** What `expectRecovery` still waits for. Immutable: each change makes a new object. */
+/** What the `expectRecovery` command, which checks that the cluster recovers, still waits for. Immutable: each change makes a new object. */
 export interface RecoveryDemand {
-  /** The probes that have no answer yet. */
+  /** The probe reads and writes, sent to prove that each Region serves, that have no answer yet. */
   readonly probes: readonly Probe[];
   /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
   readonly steps: number;
@@ -52,8 +52,8 @@ export function followDemand(demand: RecoveryDemand, event: TraceEvent): Recover
 }
 
 /**
- * Call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that is slow but makes progress has no verdict
- * yet.
+ * Judges whether the cluster has recovered; call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that
+ * is slow but makes progress has no verdict yet.
  */
 export function judgeDemand(demand: RecoveryDemand, run: Run): RecoveryDemand | null {
   const { world, conductor, watch } = run;

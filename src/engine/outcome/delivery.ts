@@ -33,7 +33,7 @@ export interface TargetFindings {
 
 const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 
-/** Returns the delivery state of every changefeed requested so far, and then of every view. */
+/** Returns the state, lag and missing changes of every changefeed requested so far, and then of every materialized view. */
 export function deliveryOf(
   run: Run,
   { arrivals, caveats }: TargetFindings,
@@ -84,8 +84,8 @@ export function viewLags(run: Run): Map<string, ReachedTs> {
 }
 
 /**
- * A changefeed's checkpoint lag; null once it has ended. If PD's clock cannot tell, returns the time since the checkpoint last moved, which
- * is a lower bound.
+ * A changefeed's checkpoint lag; null once it has ended. If the lag cannot be computed from PD's clock, returns the time since the
+ * checkpoint last moved, which is a lower bound.
  */
 export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   if (endOf(run, id) !== null) return null;

@@ -5,7 +5,7 @@ import { effectsBetween } from '../index.ts';
 import { engineAt, withLighterLoad, storyOf } from '../testing.ts';
 import { storyWithoutCommands, changedScenario, playToEnd } from './testing.ts';
 
-/** Returns what the page's experiment finds if the action `line` is clicked. */
+/** Returns the differences that the UI finds between the runs with and without the action `line`. */
 function click(without: ScenarioDoc, line: string) {
   const scenario = changedScenario(without, [line]);
   const index = scenario.commands.findIndex(

@@ -6,11 +6,14 @@ import { readerDifferences } from './reader-effects.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
 /**
- * The only comparison of two runs. Two runs of one seed diverge after any action, so their metrics also differ by chance. A difference is
- * an effect only if it repeats, in the same direction, in further pairs of runs with other random draws.
+ * Decides which differences between two runs are real. Two runs of one seed diverge after any action, so their metrics also differ by
+ * chance. A difference is an effect only if it repeats, in the same direction, in further pairs of runs with other random draws.
  */
 
-/** Times without service must differ by this multiple of `waitsUs`, since one election more or less is worth several times the normal wait. */
+/**
+ * Two runs' times without service must differ by this multiple of the slow-write threshold `waitsUs` to count, since one election more or
+ * less is worth several times the normal wait.
+ */
 const WAITS_MIN = 4;
 const SERVICE_SHARE = 0.25;
 const LATENCY_MIN_US = 300;
@@ -18,8 +21,8 @@ const LATENCY_SHARE = 0.1;
 /** The smallest difference in lag that counts: two healthy lags differ by up to one step of the checkpoint, or one barrier. */
 export const LAG_MIN_US = 500_000;
 /**
- * The fewest matched writes (twins) that can show a shift in latency, and most must move the same way. Jitter alone makes them differ by up
- * to 2 ms.
+ * The fewest writes, matched between two runs, that can show a shift in latency; most of them must move the same way. Jitter alone makes
+ * matched writes differ by up to 2 ms.
  */
 const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;
@@ -44,7 +47,7 @@ export function differencesOf(a: ExperimentFigures, b: ExperimentFigures, waitsU
     ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
   ];
   // Leave traffic out if service differs: heartbeats continue while writes wait, so an outage would look like more bytes per write. A
-  // change in the readers' traffic is reported for the readers.
+  // change in the read clients' traffic is reported for those clients.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
@@ -87,7 +90,7 @@ function latencyDifferences(
     .map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
-/** If there is any effect, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
+/** If two runs differ at all, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
 export function withFailedWrites(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
   const failures = differing('failedWrites', a?.failedWrites ?? null, b?.failedWrites ?? null, 0, 0);
   return effects.length === 0
@@ -102,7 +105,10 @@ function restartDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[
   });
 }
 
-/** Returns the difference in cross-zone traffic, unless the cheaper run had more down or cut off, which is no gain. */
+/**
+ * Returns the difference in cross-zone traffic between two runs, unless the cheaper run spent more time with faults or stopped processes,
+ * which is no gain.
+ */
 function trafficDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   const [x, y] = [a.crossZoneBytes, b.crossZoneBytes];
   if (x === null || y === null || !differ(x, y, 0, TRAFFIC_CHANGE_MIN)) return [];

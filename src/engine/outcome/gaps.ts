@@ -6,7 +6,7 @@ import { coveringRange, rangesOverlap } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
-/** A {@link Gap} with encoded keys and microseconds. */
+/** A period in which some keys had no service: a {@link Gap} with encoded keys and times in microseconds. */
 export interface GapInterval extends GapKeys {
   readonly zone: ZoneId | null;
   readonly from: SimTime;
@@ -21,16 +21,16 @@ export interface GapKeys extends KeyRange {
 
 export const ALL_KEYS: GapKeys = { startKey: '', endKey: '', regions: [] };
 
-/** The most closed gaps that are listed. Older ones are dropped, but their time still counts. */
+/** The most ended gaps in service that are listed. Older gaps are dropped, but their time still counts. */
 const CLOSED_MAX = 200;
 const SPANS_MAX = 256;
 const SILENCE_MARGIN = 0.1;
 
 /** The gaps in service that have ended, and the length of the union of all gaps. */
 export class Gaps {
-  /** The gaps that have ended, sorted by their ends. */
+  /** The gaps in service that have ended, sorted by their ends. */
   private closed: GapInterval[] = [];
-  /** The time ranges covered by any gap, disjoint and ascending. */
+  /** The time ranges covered by any gap in service, disjoint and ascending. */
   private spans: (readonly [from: SimTime, until: SimTime])[] = [];
   /** The total length of the time ranges that were dropped from `spans`. */
   private droppedUs = 0;
@@ -63,7 +63,7 @@ export class Gaps {
     return this.droppedUs + before + now - openSince;
   }
 
-  /** Returns the closed gaps together with the `open` ones, sorted by their starts. */
+  /** Returns the ended gaps in service together with the `open` ones, sorted by their starts. */
   list(open: readonly GapInterval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
     for (const gap of open) mergeInto(all, gap, now);

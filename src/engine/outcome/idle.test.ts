@@ -185,7 +185,8 @@ test('in any mix of actions the counts add up, nothing is written after draining
       expect(writes).toBe(0);
 
       const page = engineAt(scenario, scenario.untilUs);
-      // A trial stops at its first violation while its document runs on, so compare only runs without one.
+      // A fault-injection trial stops at its first violation while the replay of its document runs on, so compare only runs without a
+      // violation.
       if (trial.value.failure === null) expect(page.fingerprint).toBe(trial.value.fingerprint);
       // Between two samples a frame shows the checks as of the earlier one.
       const at = Math.ceil((scenario.untilUs * percent) / 100 / 100_000) * 100_000;

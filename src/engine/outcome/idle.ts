@@ -7,8 +7,8 @@ import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
 
 /**
- * When a run has been quiet, meaning idle apart from the commands that are left. It drains the first time that it is quiet with none left.
- * So adding or removing a command changes the trace before that command, but never before `firstQuietAt`.
+ * When a run has been quiet, meaning idle apart from the commands that are left. The run counts as drained from the first time that it is
+ * quiet with no command left. So adding or removing a command changes the trace before that command, but never before `firstQuietAt`.
  */
 export interface IdleState {
   readonly firstQuietAt: SimTime | null;

@@ -10,7 +10,10 @@ const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
 
 export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
 
-/** Returns all damage, and everything that was not judged, whether by a check or because the run did not get far enough. */
+/**
+ * Returns a run's caveats: the data damage that the user's actions caused, and everything that was not judged, whether by a check or
+ * because the run did not get far enough.
+ */
 export function caveatsOf(run: Run, standing: CheckResults, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
   // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.

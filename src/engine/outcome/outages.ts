@@ -37,13 +37,13 @@ interface Stop {
  */
 const LOOKS = 5;
 const OUTAGES_MAX = 2_000;
-/** If more Regions than this stop and recover together, they share one gap even if other Regions lie between them. */
+/** If more Regions than this stop and recover together, they are reported as one gap in service even if other Regions lie between them. */
 const APART_MAX = 8;
 
 /** Finds upstream Regions that could serve no write, so that a sparse load hides no outage. Its lists are replaced, never mutated. */
 export class Outages {
   all: readonly Outage[] = [];
-  /** The open gaps of the Regions that are stopped now. */
+  /** The ongoing gaps in service of the Regions that are stopped now. */
   gaps: readonly GapInterval[] = [];
   private stops: ReadonlyMap<RegionId, Stop> = new Map();
   private nextLookAt: SimTime = 0;

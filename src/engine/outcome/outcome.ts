@@ -17,7 +17,7 @@ import type { Run } from '../run/run.ts';
 import { deliveryOf, lostChangesOf, lostWrites } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
 
-/** An order that takes longer is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
+/** An operator's request that takes longer than this is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
 const LATE_US = 2 * US_PER_S;
 const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 

@@ -16,7 +16,10 @@ import type { OutcomeStatement } from '../../model/words/outcome.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
 
-/** The caveats of checks that hit their effort limit. They leave a trade-off's point unjudged, but make none of its metrics wrong. */
+/**
+ * The notes of checks that gave up at their effort limit. They leave a point of a trade-off chart unjudged, but make none of its metrics
+ * wrong.
+ */
 const OUT_OF_EFFORT: ReadonlySet<string> = new Set(['unjudged.keys', 'unjudged.old-reads']);
 
 /** Metrics that only reflect the length of the run until a checkpoint has completed a period. */
@@ -69,7 +72,7 @@ function statusOf(
   const { safety, notJudged, service, reads, delivery, damage, result } = outcome;
   if (result === 'broken') return ['broken', [{ is: 'violated', about: safety.violated.join(', ') }]];
 
-  // An unfinished changefeed does not make the point unjudged: its lag is still a lower bound.
+  // An unfinished changefeed does not make the point of a trade-off chart unjudged: its lag is still a lower bound.
   const doubts = notJudged.filter(({ says }) => says[0] !== 'unjudged.unfinished');
   const [unjudged] = [
     ...doubts.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),

@@ -2,7 +2,10 @@ import type { ReaderFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
-/** The smallest difference in a reader's gap that counts: two runs end the same gap up to one backoff apart. */
+/**
+ * The smallest difference between two runs in a read client's longest time without an answer that counts: two runs end the same outage up
+ * to one backoff apart.
+ */
 const GAP_MIN_US = 500_000;
 const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
@@ -12,13 +15,16 @@ const LATENCY_SHARE = 0.1;
  */
 const BYTES_MIN = 100;
 const COUNT_SHARE = 0.25;
-/** A reader counts as stopped only if it has far fewer answers, because it pauses at random, and asks more often when answered sooner. */
+/**
+ * A read client counts as stopped only if it has far fewer answers than in the other run, because it pauses at random, and asks more often
+ * when answered sooner.
+ */
 const MISSED_MIN = 6;
 const MISSED_FACTOR = 4;
 
 /**
- * Returns the differences for the readers that both runs have: missing answers (`lacks`), longest gap first, and the latency and bytes of
- * the answers (`costs`).
+ * Returns the differences for the read clients that both runs have: missing answers (`lacks`), largest difference in the longest wait
+ * first, and the latency and bytes of the answers (`costs`).
  */
 export function readerDifferences(
   a: readonly ReaderFigures[] = [],
@@ -31,7 +37,7 @@ export function readerDifferences(
   for (const [x, y] of pairs.sort((one, next) => apart(next) - apart(one))) {
     const lack = lacksOf(x, y);
     lacks.push(...lack);
-    // Skip the costs of a reader that misses answers: its few answers must not make it look fast or cheap.
+    // Skip the latency and bytes of a read client that misses answers: its few answers must not make it look fast or cheap.
     if (lack.length === 0) costs.push(...costsOf(x, y));
   }
   return { lacks, costs };
@@ -48,8 +54,8 @@ function lacksOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
 }
 
 /**
- * Detects missed reads by their count, since a reader that is down or makes no read has no gap. A merely slower reader is reported by its
- * latency instead.
+ * Detects missed reads by their count, since a read client that is down or makes no read has no unanswered read. A client that is merely
+ * slower is reported by its latency instead.
  */
 function missedOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
   const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];

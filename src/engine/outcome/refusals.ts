@@ -37,8 +37,8 @@ export function withRefusal(
 }
 
 /**
- * True if the refusing Region has a running leader with timestamps again. This is checked directly, so that a sparse load does not prolong
- * the gap.
+ * True if a Region that was rejecting writes has a running leader with timestamps again. This is checked directly, so that a sparse load
+ * does not prolong the measured outage.
  */
 export function isRefusalOver({ key, cluster }: RefusalPeriod, world: World): boolean {
   const region = regionAt(key, cluster, world);

@@ -51,7 +51,10 @@ interface OpenWrite {
 /** The most slow writes that are examined. Only the oldest determine the result, and an overloaded run has thousands. */
 const WATCHED_MAX = 16;
 
-/** A write that no server has rejected counts as merely slow for `SLOW_VIEW_ROW_US`, or behind a lock for as long as the lock may live (`LOCKED_US`). */
+/**
+ * A write that no server has rejected counts as merely slow, and not as a gap in service, for about `SLOW_US`, or behind a lock for as long
+ * as the lock may live (`LOCKED_US`).
+ */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
@@ -74,7 +77,7 @@ export class ServiceMeter {
   private gaps = new Gaps();
   /** The periods in which any write waited, including merely slow ones. Only their union is used. */
   private waits = new Gaps();
-  /** The open gaps that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
+  /** The ongoing gaps in service that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
   private standstills = new Map<ProcessId, GapInterval>();
   /**
    * The upstream cluster's state. `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no
@@ -173,7 +176,7 @@ export class ServiceMeter {
     if (since < now) this.gaps.cover(since, now);
   }
 
-  /** True if a write has been open for longer than distance explains. */
+  /** True if a write has been open for longer than the network distances explain. */
   private hasSlowWrite(now: SimTime): boolean {
     return now - (this.oldestAt ?? now) > this.patience.waitsUs;
   }
@@ -183,7 +186,7 @@ export class ServiceMeter {
     return this.hasSlowWrite(now) || this.openSince(now) < now;
   }
 
-  /** The open gap of a disaster or switchover; null if there is none. */
+  /** The ongoing gap in service that a disaster or switchover causes; null if there is none. */
   get moving(): GapInterval | null {
     return this.standstills.get('') ?? null;
   }
@@ -198,7 +201,7 @@ export class ServiceMeter {
     return write !== undefined && now - write.at > write.graceUs;
   }
 
-  /** How long the oldest write has waited; null unless that is longer than distance explains. */
+  /** How long the oldest write has waited; null unless that is longer than the network distances explain. */
   oldestWaitingUs(now: SimTime): number | null {
     return this.hasSlowWrite(now) ? now - (this.oldestAt ?? now) : null;
   }
@@ -268,7 +271,7 @@ export class ServiceMeter {
     return this.open.values().next().value?.at ?? null;
   }
 
-  /** When the oldest open gap began; `now` if none is open. */
+  /** When the oldest ongoing gap in service began; `now` if there is none. */
   private openSince(now: SimTime): SimTime {
     let since = this.oldestUnservedAt(now);
     for (const { from } of [...this.standstills.values(), ...this.outages.gaps, ...this.refusals])

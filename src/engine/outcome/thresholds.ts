@@ -7,7 +7,7 @@ const ELECTIONS = 3;
 
 /** The time thresholds by which a run is judged. They follow from its distances and its timers. */
 export interface TimeThresholds {
-  /** A write that takes longer than this has waited for something other than distance. */
+  /** A write that takes longer than this has waited for something other than network distance. */
   readonly waitsUs: number;
   /** The shortest election timeout. Service that is unavailable for longer has stalled. */
   readonly electionUs: number;

@@ -3,10 +3,13 @@ import type { World } from '../../sim/world.ts';
 import type { Series } from '../analysis/series.ts';
 import { readersIn } from './tallies.ts';
 
-/** Each reader's totals at the previous sample, in the order of the document. */
+/** Each read client's totals at the previous sample, in the order of the document. */
 export type ReaderTotals = readonly { readonly answered: number; readonly latencySumUs: number }[];
 
-/** Adds each reader's mean latency since the previous sample to its curve. A reader that has gone longer without an answer gets that time instead. */
+/**
+ * Adds each read client's mean latency since the previous sample to its curve. For a client that has had no answer for longer than
+ * `waitsUs`, that time is added too.
+ */
 export function sampleReaders(
   scenario: ScenarioDoc,
   world: World,

@@ -69,7 +69,7 @@ test('the curve and the metrics of a reader have its latency, and then its gap',
 describe('a comparison', () => {
   const play = (script: readonly string[], far: object = {}) =>
     playReaders({ far }, { seconds: 4, script, bank: { noteBytes: 4_000 } });
-  /** Returns each effect between two runs, and whether run `b` is worse. */
+  /** Returns each difference between two runs, and whether run `b` has the larger value. */
   const between = (a: Played, b: Played) => {
     const compared = ({ engine, report }: Played) => ({ ...report, scenario: engine.doc });
     const effects = effectsBetween(compared(a), compared(b));
@@ -89,7 +89,7 @@ describe('a comparison', () => {
       ],
     ],
     [[CUT], [['readGap', 'far', true]]],
-    // The reader's few answers are fast and cheap, which must not count as a gain.
+    // The read client's few answers are fast and cheap, which must not count as a gain.
     [[STALE, CUT.replace('1s', '2500ms')], [['readGap', 'far', true]]],
     [['1s setReads reader=far stalenessUs=1h'], [['missedReads', 'far', true]]],
   ])('finds what %j does to a reader', (script, effects) => {

@@ -17,7 +17,7 @@ import { readerActor } from './readers.ts';
 import { crossAzBytesOf } from './tallies.ts';
 import { readerRow, replicasOf } from './rows.ts';
 
-/** How many samples are kept per reader: from this many to twice as many, which is five to ten minutes. */
+/** How many samples are kept per read client: from this many to twice as many, which is five to ten minutes. */
 const SAMPLES_KEPT = 3_000;
 /** The most reads sent for the chart. More dots than this would merge into a band anyway. */
 const READS_SHOWN = 400;
@@ -35,7 +35,7 @@ interface Sample {
   readonly crossAzBytes: number;
 }
 
-/** What each reader experienced, sampled ten times a second. */
+/** The reads, outages and safe ts that each read client experienced, sampled ten times a second. */
 export class ReadHistory {
   private readonly readers: Map<string, Sample[]>;
 
@@ -43,7 +43,7 @@ export class ReadHistory {
     this.readers = new Map(readersOf(scenario).map(({ id }) => [id, []]));
   }
 
-  /** Takes a sample of each reader. Samples that a replay repeats are ignored. */
+  /** Takes a sample of each read client. Samples that a replay repeats are ignored. */
   sample(run: Run): void {
     const { world } = run;
     for (const spec of readersOf(this.scenario)) {
@@ -93,7 +93,7 @@ export class ReadHistory {
   private ratesOf(samples: readonly Sample[]): ReaderHistory['rates'] {
     const last = samples.at(-1);
     if (last === undefined) return null;
-    // A reader that has just begun is not averaged with the time before.
+    // The rates of a read client that has just begun are not averaged with the time before it began.
     const first = samples.findLast(({ at, answered }) => at <= last.at - RATES_OVER_US || answered === 0);
     if (first === undefined || first === last) return null;
     const perS = (count: number) => (count * US_PER_S) / (last.at - first.at);
@@ -107,7 +107,7 @@ export class ReadHistory {
 }
 
 /**
- * The lowest safe ts among the replicas in a reader's zone that hold its keys; TS_ZERO if one of them has none, or there is no such
+ * The lowest safe ts among the replicas in a read client's zone that hold its keys; TS_ZERO if one of them has none, or there is no such
  * replica.
  */
 function safeTsOfZone(reader: ReaderRow, world: World): Ts {

@@ -6,7 +6,7 @@ import { crossAzBytesOf, readersIn } from './tallies.ts';
 /** The fewest reads for which a mean is reported. A mean of fewer says more about jitter than about the run. */
 const READS_MIN = 6;
 
-/** Measures each reader from one moment on, for the comparison of two runs. */
+/** Measures each read client from one moment on, for the comparison of two runs. */
 export class ReadsMeter {
   private readonly before: ReturnType<typeof countsOf>;
   private readonly worstGaps = new Map<string, number>();
@@ -16,7 +16,7 @@ export class ReadsMeter {
     this.before = countsOf(run);
   }
 
-  /** Returns each reader's metrics so far. The worst gap is the worst seen at any call of this method. */
+  /** Returns each read client's metrics so far. Its worst time without an answer is the worst seen at any call of this method. */
   sample(): ReaderFigures[] {
     return countsOf(this.run).map(({ id, isUp, gapUs, ages, ...now }, i) => {
       const before = must(this.before[i], `reader ${id}`);
@@ -24,7 +24,7 @@ export class ReadsMeter {
       this.worstGaps.set(id, worstGapUs);
       if (!isUp) this.stopped.add(id);
       const answered = now.answered - before.answered;
-      // Include the reads that still wait, or a reader with one stuck thread would look as fast as ever.
+      // Include the reads that still wait, or a read client with one stuck thread would look as fast as ever.
       const tookUs = ages.reduce((sum, us) => sum + us, now.tookUs - before.tookUs);
       const isFew = answered < READS_MIN;
       return {

@@ -3,7 +3,7 @@ import type { Sample } from '../metrics/families.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
-/** The metrics that Prometheus would scrape from the running readers. */
+/** The metrics that Prometheus would scrape from the running read clients. */
 export function readerSamples(run: Run): Sample[] {
   const { world } = run;
   return readersIn(run).flatMap(({ process, tally }): Sample[] => {

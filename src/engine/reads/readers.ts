@@ -7,7 +7,7 @@ import type { Builder } from '../servers/builder.ts';
 import { REQUESTS_PER_CLIENT } from '../servers/clients.ts';
 import { pdMemberIdsOf, UPSTREAM_PD } from '../servers/members.ts';
 
-/** Readers number their requests as if they were clients from this index on, far above any real client. */
+/** Read clients number their requests as if they were clients from this index on, far above any other client. */
 const FIRST_CLIENT = 2_000;
 
 export function addReaders(builder: Builder): void {

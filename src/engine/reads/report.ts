@@ -12,7 +12,7 @@ import type { RunMoment } from '../causes/run-moment.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
-/** A reader without an answer for this many election timeouts gets a warning. */
+/** A read client without an answer for this many election timeouts gets a warning in the report. */
 const SILENT_ELECTIONS = 2;
 
 export function readsOutcome(run: Run, at: RunMoment): ReadsOutcome {
@@ -62,8 +62,8 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
 }
 
 /**
- * Returns the latencies `others` plus those of the readers, which come from their tallies because no trace record shows their wait for a
- * timestamp.
+ * Returns the latencies `others` plus those of the read clients, which come from the clients' own counters because no trace record shows
+ * their wait for a timestamp.
  */
 export function withReadersLatency(others: QuantileSketch, run: Run): QuantileSketch {
   const all = others.clone();
@@ -90,7 +90,10 @@ export function readerReports(run: Run): ReaderReport[] {
   });
 }
 
-/** Returns the report's warnings about readers. `told` formats a failure in English, which the page's engine does not load with this module. */
+/**
+ * Returns the report's warnings about read clients. `told` formats a failure in English; it is passed in because the UI loads this module
+ * without the English text.
+ */
 export function readerWarnings(run: Run, told: (cause: Failure) => string): string[] {
   return readersIn(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;

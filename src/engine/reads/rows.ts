@@ -18,7 +18,7 @@ import { lagUs, pdTimeUs } from '../run/monitors.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
-/** The readers and safe timestamps of a frame. */
+/** The read clients and the replicas' safe timestamps, for a snapshot of the run. */
 export function readsRow(run: Run, at = new RunMoment(run)): ReadsRow {
   return {
     readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),

@@ -5,11 +5,11 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { World } from '../../sim/world.ts';
 import { clientActor } from '../servers/clients.ts';
 
-/** A period in which a reader with work left was down or paused. It sends nothing then, so its own tally cannot show the gap. */
+/** A period in which a read client with work left was down or paused. It sends nothing then, so its own counters cannot show the outage. */
 export interface ReaderStop {
   readonly process: ProcessId;
   readonly from: SimTime;
-  /** When the reader came back; null while it is still stopped. */
+  /** When the read client came back; null while it is still stopped. */
   readonly until: SimTime | null;
 }
 

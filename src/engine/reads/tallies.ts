@@ -8,8 +8,8 @@ import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /**
- * Returns each reader with its tally and the ages of its open reads. A reader that is down has lost those reads, although its actor learns
- * that only at the restart.
+ * Returns each read client with its counters and the ages of its open reads. A client that is down has lost those reads, although its actor
+ * learns that only at the restart.
  */
 export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) {
   return readersOf(scenario).map(({ id }) => {
@@ -21,7 +21,7 @@ export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) 
   });
 }
 
-/** The cross-zone bytes of a reader's calls and their answers, and of the read index messages for them. */
+/** The cross-zone bytes of a read client's calls and their answers, and of the read index messages for them. */
 export function crossAzBytesOf(reader: Process, world: World): number {
   return reader.crossZoneBytes + readIndexBytes(reader.id, world);
 }

@@ -10,7 +10,7 @@ export function farZone(roundTripUs: number) {
   return { leaderAz: 'az-1', distances };
 }
 
-/** Plays a bank, and readers in zone 3 that differ from the defaults as given. Tests only. */
+/** Plays a bank workload, and read clients in zone 3 that differ from the defaults as given. Tests only. */
 export function playReaders(
   readers: Readonly<Record<string, object>>,
   { bank = {}, ...incident }: Partial<Incident> & { readonly bank?: object } = {},

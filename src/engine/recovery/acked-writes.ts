@@ -43,7 +43,7 @@ export class AckedWrites {
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
-  /** Counts the changes of `told` and `shown`. */
+  /** Counts the changes to the acknowledged writes (`told`) and the downstream versions (`shown`), so that caches can detect them. */
   private changes = 0;
   /** The timestamp of the newest change that has arrived downstream. */
   applied = TS_ZERO;

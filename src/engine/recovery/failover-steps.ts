@@ -17,7 +17,10 @@ import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { ActionContext } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 
-/** The probe's settings in a run without a bank. The probe then finds the first account missing, and deletes it. */
+/**
+ * The settings of the probe transaction that tests the downstream cluster, in a run without a bank workload. The probe then finds the first
+ * account missing, and deletes it.
+ */
 const NO_BANK = { accounts: 1, lockTtlMs: 3_000 };
 const LOOK_EVERY_US = 100 * US_PER_MS;
 

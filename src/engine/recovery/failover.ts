@@ -24,7 +24,10 @@ export interface Failover {
   readonly stopTs: Ts;
   /** True once an undo or a flashback has begun to write. */
   readonly wentBack: boolean;
-  /** True if the application moves to the downstream cluster when a tool has ended. False in a drill, or with an SQL database. */
+  /**
+   * True if the application moves to the downstream cluster when a recovery tool has ended. False while the upstream cluster still lives,
+   * or if the downstream is an SQL database.
+   */
   readonly moves: boolean;
   /** The timestamp of the newest finished backup; null if there is none. */
   readonly backupTs: Ts | null;

@@ -1,4 +1,4 @@
-/** The entry point of disaster recovery. Nothing else in this folder is imported from outside. */
+/** The entry point of disaster recovery for the rest of the engine. */
 export { AckedWrites } from './acked-writes.ts';
 export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNoToolRestart } from './actions.ts';
 export { isRecovering, type Failover } from './failover.ts';

@@ -94,7 +94,7 @@ export class DisasterLosses {
     return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
-  /** True if the recovery point had not completed a period by the disaster or, without a disaster, by `now`. */
+  /** True if the recovery point had not yet begun to advance regularly by the disaster or, without a disaster, by `now`. */
   isInFirstPeriod(now: SimTime): boolean {
     return this.reachable.isInFirstPeriod(this.phases[0]?.at ?? now);
   }
@@ -124,7 +124,7 @@ export class DisasterLosses {
     };
   }
 
-  /** Returns what a disaster has cost, as damage for the verdict. `cause` is null if there was no disaster. */
+  /** Returns the transactions that a disaster has lost or torn, for the run's verdict. `cause` is null if there was no disaster. */
   caveats(cause: CausingCommand | null): readonly Caveat[] {
     if (cause === null) return [];
     const { gaveUp } = this;

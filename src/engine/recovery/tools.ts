@@ -112,7 +112,7 @@ export function zoneOf(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
     : (scenario.cluster.recovery?.az ?? scenario.cluster.clientAz);
 }
 
-/** The progress of the newest tool if it is an undo; otherwise null. */
+/** The progress of the newest recovery tool if it is an undo tool; otherwise null. */
 export function undoRowOf(world: World): UndoRow | null {
   const newest = toolsOf(world).at(-1);
   return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;

@@ -41,7 +41,7 @@ export function withCaptionText(marks: readonly MarkRow[], written: readonly Bea
  */
 export class CaptionTracker {
   private readonly kinds: ReadonlySet<TraceKind>;
-  /** For each cue, the number of matching records so far. */
+  /** For each event that a caption waits for, the number of matching records so far. */
   private matches: Int32Array;
   private seen = NONE;
 

@@ -8,9 +8,9 @@ import { storeProcess } from '../servers/stores.ts';
 import { askPd } from '../actions/orders.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 
-/** Churn stops splitting at this many Regions: it is meant to move boundaries, not to create thousands of Regions. */
+/** Random background splits stop at this many Regions: they are meant to move boundaries, not to create thousands of Regions. */
 const REGIONS_MAX = 64;
-/** Churn stops merging at this many Regions, so that something is left to merge and to split. */
+/** Random background merges stop at this many Regions, so that something is left to merge and to split. */
 const REGIONS_MIN = 2;
 
 /**
@@ -29,7 +29,7 @@ export class Churn {
   nextAt: SimTime;
   private readonly rng: Rng;
   private done = 0;
-  /** Each Region's version, and when that version was first seen. The Regions of the first tick count as settled. */
+  /** Each Region's version, and when that version was first seen. The Regions seen at the first tick count as old enough to merge. */
   private versions: ReadonlyMap<RegionId, { readonly version: number; readonly since: SimTime }> | null =
     null;
 
@@ -39,7 +39,7 @@ export class Churn {
     this.nextAt = spec.count > 0 ? spec.startAtUs : Infinity;
   }
 
-  /** Orders one operation. Call inside `world.external`. `over` is true once the workloads have finished. */
+  /** Asks PD for one random split, merge or leader transfer. Call inside `world.external`. `over` is true once the workloads have finished. */
   tick(world: World, over: boolean): void {
     if (over) {
       this.nextAt = Infinity;
@@ -78,7 +78,7 @@ export class Churn {
     const before = this.versions;
     const versions = new Map<RegionId, { readonly version: number; readonly since: SimTime }>();
     const settled = new Set<RegionId>();
-    // At the first tick, every Region counts as settled.
+    // At the first tick, every Region counts as old enough to merge.
     const changedAt = before === null ? now - SETTLED_AFTER_US : now;
     for (const { region } of regions) {
       const known = before?.get(region.id);

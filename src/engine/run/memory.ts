@@ -9,7 +9,7 @@ import type { World } from '../../sim/world.ts';
 const BYTES = {
   peer: 14_000,
   thread: 3_000,
-  /** One request of a transaction that reads every account. */
+  /** The bytes for one request of a transaction that reads every account. */
   read: 1_500,
   /**
    * One written version with the checks' data about it (`write`), and its copy on each replica (`replica`) and in each changefeed
@@ -19,9 +19,9 @@ const BYTES = {
   replica: 100,
   change: 400,
   subscription: 4_000,
-  /** One entry of etcd's log. */
+  /** The bytes for one entry of etcd's log. */
   saved: 1_500,
-  /** One waiting message, timer or piece of work. */
+  /** The bytes for one waiting message, timer or piece of work. */
   waiting: 600,
 };
 /** How many copies of a value a run holds: as it was given, and as it is stored. */
@@ -35,7 +35,7 @@ const ITEMS_BETWEEN_LOOKS = 512;
  * is opened.
  */
 export class MemoryEstimate {
-  /** The number of handled items at which the waiting items are counted again. */
+  /** The number of handled queue items at which the memory of the waiting items is next estimated. */
   nextLook = 0;
   private kept = 0;
   private waiting = 0;

@@ -45,7 +45,7 @@ export class RunMonitors {
   readonly beats: CaptionTracker;
   readonly rates: Rates;
   readonly memory: MemoryEstimate;
-  /** The state of the rehearsal; null if the document rehearses no plan. */
+  /** The progress of the maintenance plan that is tried out on an imported cluster; null if the document has no such plan. */
   rehearsal: Rehearsal | null;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;

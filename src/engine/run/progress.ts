@@ -26,7 +26,7 @@ export interface RegionOperationCounts {
 export class Progress {
   /** The ids of the workloads, if all of them end by themselves; null if one never ends, so that the run never drains. */
   private finite: readonly string[] | null;
-  /** The ids of the reader workloads. Each has a process of its own, and so does not restart with the first client. */
+  /** The ids of the read-only workloads. Each has a process of its own, and so does not restart with the first client. */
   private readonly readers: readonly string[];
   private finished = new Map<string, Ts>();
   private changefeeds: ReadonlySet<ChangefeedId>;

@@ -9,7 +9,7 @@ import { whyNoPd } from '../actions/refusals.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 
-/** The state of a rehearsal of an imported cluster's plan. Immutable: each step makes a new object. */
+/** The progress of a maintenance plan that is tried out on a cluster imported from a real one. Immutable: each step makes a new object. */
 export interface Rehearsal extends RehearsalProgress {
   /** When PD was last moving a replica, or a store was restarting. */
   readonly busyAt: SimTime;
@@ -61,7 +61,10 @@ export function followRehearsal(
   return { ...before, state: 'moving', [effect]: before[effect] + count, lastAt: at, busyAt: at };
 }
 
-/** Decides whether a rehearsal is moving, stalled or done. Call at each sample. `isRolling` is true during a rolling restart. */
+/**
+ * Decides whether the maintenance plan being tried out is moving, stalled or done. Call at each sample. `isRolling` is true during a
+ * rolling restart.
+ */
 export function judgeRehearsal(
   before: Rehearsal,
   world: World,
@@ -74,7 +77,7 @@ export function judgeRehearsal(
   if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
   if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / lowestLimit(scenario)) return before;
-  // While a store is down, PD may only be waiting for it, so the rehearsal is not done.
+  // While a store is down, PD may only be waiting for it, so the maintenance plan is not done.
   const isWhole = storeIds(world).every(
     (id) =>
       world.process(storeProcess(id)).health === 'up' ||
@@ -99,7 +102,7 @@ function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
   );
 }
 
-/** Returns a rehearsal's progress without `busyAt`, which changes with every sample. */
+/** Returns the progress of a maintenance plan without `busyAt`, which changes with every sample. */
 export function rehearsalProgressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
   if (rehearsal === null) return null;
   const { busyAt: _, ...progress } = rehearsal;

@@ -15,7 +15,7 @@ import { SAMPLE_US } from './rates.ts';
 import { judgeRehearsal } from './rehearsal.ts';
 import type { RunMonitors } from './monitors.ts';
 
-/** Observes and checks a run. It is not part of the run's state. */
+/** Observes a run's trace and checks its guarantees. The checker is not part of the run's state. */
 export interface RunChecker {
   /**
    * Called with each record in order; returns events to append after it. `complete` names a changefeed whose target has every write as of
@@ -182,7 +182,8 @@ export class Run {
       )
         this.state = 'ended';
     }
-    // Also check for draining at samples: no record reveals that the last command is done, or that an abandoned write was dropped.
+    // Also check at samples whether the run has become idle: no record reveals that the last command is done, or that an abandoned write
+    // was dropped.
     if (this.drainsNow()) this.drain();
     if (conductor.demand !== null && this.state === 'running')
       conductor.demand = judgeDemand(conductor.demand, this);

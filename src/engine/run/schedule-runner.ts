@@ -45,7 +45,7 @@ export class ScheduleRunner implements CommandState {
   executed = 0;
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
-  /** The commands that were carried out, although a user would have been refused them. */
+  /** The document's commands that were carried out, although they would have been refused if a user had given them interactively. */
   discouraged: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
   /** When each changefeed was requested, including those removed since. A changefeed that is not due yet is absent. */
@@ -60,7 +60,7 @@ export class ScheduleRunner implements CommandState {
   failover: Failover | null = null;
   demand: CommandState['demand'] = null;
   isContinued = false;
-  /** When to tell new or restarted clients that the run is continued; Infinity if none needs telling. */
+  /** When to tell new or restarted clients that `continueRun` has made their load endless; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
   private churns: Churn[];

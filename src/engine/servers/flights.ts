@@ -12,7 +12,7 @@ import { storeActor } from './stores.ts';
 
 /** The most messages in flight that a frame lists. More moving dots could not be followed; the rest are only counted. */
 const FLIGHTS_SHOWN_MAX = 400;
-/** The most rows that one Raft batch becomes; the last row represents the remaining messages. A power of two. */
+/** The most separately displayed messages that one Raft batch becomes; the last represents all the remaining ones. A power of two. */
 const ROWS_PER_BATCH = 4;
 
 /**
@@ -47,12 +47,12 @@ export function backlogRows(world: World): BacklogRow[] {
   return rows;
 }
 
-/** Returns the flags of a row that say that its message will be lost, or has to wait. */
+/** Returns the flags that mark a displayed message as one that will be lost, or has to wait. */
 export function flightFlagsOf(prospect: DeliveryForecast): Pick<FlightRow, 'doomed' | 'waits'> {
   return { doomed: isLoss(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
-/** The queue number that a flight's id or a `message:` reference refers to. */
+/** Converts the id of a displayed message, or of a `message:` reference, to the message's sequence number in the event queue. */
 export function flightSeq(id: number): number {
   return Math.floor(id);
 }
@@ -69,8 +69,8 @@ export function labelOf(message: Message): string {
 type Family = FlightRow['family'];
 
 /**
- * The family of each prefix of a message's kind, before the dot. `asked by` means that it depends on the caller, since a sink writes with
- * the same requests as a client.
+ * The display family for each prefix of a message's kind, before the dot. `asked by` means that the family depends on the caller, since a
+ * sink writes with the same requests as a client.
  */
 const FAMILIES: ReadonlyMap<string, Family | 'asked by'> = new Map<string, Family | 'asked by'>([
   ...Object.values(SERVERS).flatMap(({ messages }) => Object.entries(messages)),

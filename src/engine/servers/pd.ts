@@ -181,7 +181,7 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
   return best === null ? null : best.id;
 }
 
-/** True if an unsafe recovery has made this store Tombstone. PD would reject a real one at its start. */
+/** True if an unsafe recovery has made this store Tombstone. A real PD would reject such a store when it starts. */
 export function isStoreGivenUp(id: ProcessId, world: World): boolean {
   return pdOf(world).state.hasFailed(id);
 }

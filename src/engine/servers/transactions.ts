@@ -5,8 +5,8 @@ import { clientActor, clientProcesses } from './clients.ts';
 import { isStore, storeActor } from './stores.ts';
 
 /**
- * The most unnamed transactions that a frame lists. The stage can show no more, and an overloaded run has thousands. Named transactions are
- * always listed.
+ * The most unnamed transactions that a snapshot of the run lists. The cluster diagram can show no more, and an overloaded run has
+ * thousands. Named transactions are always listed.
  */
 const LISTED_MAX = 64;
 

@@ -20,7 +20,7 @@ type Effect = Parameters<typeof sized>[0] | (() => void);
 /** What an action does to one process, or why it cannot. */
 type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
-/** Builds a handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
+/** Builds an action handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
   ordersOf: (action: ActionOf[K], at: ActionSituation) => readonly Order[],
 ): Handler<K> {

@@ -6,7 +6,10 @@ import type { StreamingCluster } from './cluster.ts';
 
 const CELLS_MAX = 8;
 
-/** Chooses the epochs shown on a view's card: those that it and its peer views have committed, those of the last query, and then the newest. */
+/**
+ * Chooses the epochs that the UI shows for a materialized view: those that it and its peer views have committed, those of the last query,
+ * and then the newest.
+ */
 export function epochCellsOf(view: StoredView, cluster: StreamingCluster): EpochCell[] {
   const { meta, frontend } = cluster;
   const { views, params } = meta.version;

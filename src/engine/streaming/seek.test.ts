@@ -11,7 +11,7 @@ test('clusters in trouble look the same when the run goes back to them', () => {
   const seen = new Map<number, string[]>();
   while (nemesis.nextAt < 12 * US_PER_S) {
     engine.advance(nemesis.nextAt - 1);
-    // A seek never ends between two nemesis moves of the same instant.
+    // A seek never ends between two injected faults of the same instant.
     if (engine.at < nemesis.nextAt) seen.set(engine.at, look());
     engine.advance(nemesis.nextAt);
     nemesis.strike(engine);

@@ -13,9 +13,9 @@ const DONE: readonly string[] = [
   'agent with a slow disk',
   'agent relabelled',
 ];
-/** The reasons why a leader sends entries directly instead of through an agent, without those that involve no fault. */
+/** The reasons why a leader sends entries directly instead of through a relaying follower, without the reasons that involve no fault. */
 const FALLBACKS: readonly string[] = ['missed', 'no-agent', 'probing', 'zone-unknown', 'catching-up'];
-/** What agents do besides relaying entries immediately. */
+/** What a follower that relays entries (an agent) does besides passing them on immediately. */
 const AGENTS: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapshot-refused'];
 
 /**

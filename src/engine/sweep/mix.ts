@@ -25,7 +25,7 @@ import { healAll } from './nemesis/healing.ts';
 import type { FaultInjector } from './nemesis/index.ts';
 import { streamTrouble } from './nemesis/streams.ts';
 
-/** The durations of a mix are in election timeouts, so that they fit the timers of any story. */
+/** The durations of a run of random actions are in election timeouts, so that they fit the timers of any story. */
 const MIX_ELECTIONS = 5;
 const HEALING_ELECTIONS = 12;
 const GAPS_PER_ELECTION = [1_000, 100, 10, 4, 2, 1];
@@ -37,7 +37,10 @@ const TWICE_PERCENT = 15;
 const AT_ONCE_PERCENT = 40;
 const DRAWS_MAX = 12;
 
-/** Groups of actions that depend on each other. A mix takes only a few groups: with all actions at once, no two would interact. */
+/**
+ * Groups of actions that depend on each other. A run of random actions takes only a few groups: with all actions at once, no two would
+ * interact.
+ */
 const GROUPS = [
   { ...REGION_ACTIONS, ...PD_ACTIONS },
   STORE_ACTIONS,
@@ -65,7 +68,7 @@ const SINKS = [
   's3://backup/prod?protocol=csv&flush-interval=2s',
 ];
 
-/** Reduces a workload to a trickle of writes, which is enough because a mix tests actions. */
+/** Reduces a workload to a trickle of writes, which is enough for a run that tests random operator actions. */
 export function lightWorkloadOf(spec: WorkloadSpec): WorkloadSpec {
   return spec.kind === 'bank' || spec.kind === 'mixed'
     ? { ...spec, threads: Math.min(spec.threads, 2), thinkUs: Math.max(spec.thinkUs, 120 * US_PER_MS) }
@@ -78,7 +81,7 @@ export function lightWorkloadOf(spec: WorkloadSpec): WorkloadSpec {
  */
 export class RandomActionMix implements FaultInjector {
   readonly untilUs: SimTime;
-  /** The reader ids to draw from: those of the document, and one that does not exist. */
+  /** The read client ids to draw from: those of the document, and one that does not exist. */
   private readonly readers: readonly string[];
   /** The latest time at which the run ends. */
   readonly healedByUs: SimTime;

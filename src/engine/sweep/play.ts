@@ -7,7 +7,7 @@ import type { Engine } from '../api.ts';
 import { electionUsOf } from './nemesis/chance.ts';
 import type { Nemesis, FaultInjector } from './nemesis/index.ts';
 
-/** The phases of a trial: faults, healing, and the demand to recover. */
+/** The phases of a fault-injection trial: faults, healing, and the check that the cluster recovers. */
 
 /** The simulated time between two checks of a trial's state: short compared with any story, but long enough to cost little. */
 const LOOK_EVERY_US = 200 * US_PER_MS;
@@ -19,7 +19,10 @@ const IDLE_TROUBLE_US = 20 * US_PER_S;
 /** The longest wait for garbage collection before the last reads, in election timeouts. */
 const IDLE_ELECTIONS = 5;
 
-/** Plays a mix of random actions. It may have destroyed a majority, so the run gets time to become idle, but no recovery is demanded. */
+/**
+ * Plays a run of random operator actions. They may have destroyed a majority, so the run gets time to become idle, but is not required to
+ * recover.
+ */
 export function playMix(engine: Engine, mix: FaultInjector): void {
   engine.expectCommands(true);
   trouble(engine, mix);
@@ -79,7 +82,7 @@ function endOfScript({ commands }: ScenarioDoc): SimTime {
 /** Heals the run and advances it until `isDone`. This also repairs what the story's own script breaks or pauses. */
 function wait(engine: Engine, healer: FaultInjector | null, isDone: () => boolean): void {
   while (!engine.ended) {
-    // Heal repeatedly, because an order that had to wait may still pause a changefeed or create a slow view.
+    // Heal repeatedly, because an operator's request that had to wait may still pause a changefeed or create a slow view.
     healer?.heal(engine);
     engine.advance(engine.at + LOOK_EVERY_US);
     if (isDone()) return;

@@ -45,11 +45,11 @@ export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
    * is set.
    */
   readonly scenario: ScenarioDoc | null;
-  /** The fingerprint digits for the link to the failure. */
+  /** The trace fingerprint for the shareable link that replays the failure. */
   readonly print: LinkFingerprint;
   readonly events: number;
   readonly commands: number;
-  /** What the nemesis drew for this seed: its kinds of trouble first, then what it aimed at, the load and the settings. */
+  /** The names of what the nemesis drew for this seed: its kinds of fault first, then what it aimed at, the load and the settings. */
   readonly swarm: readonly string[];
   /** How often each operation was carried out and each fault began. Random draws may never produce what a sweep is meant to prove. */
   readonly actions: Readonly<Record<string, number>>;
@@ -71,7 +71,7 @@ export interface TrialOptions {
   readonly nemesis: boolean;
   /** The nemesis leaves the document's settings and load alone, except that the load ends when the faults do. */
   readonly asGiven?: boolean;
-  /** The nemesis leaves the script alone up to this point, and strikes there first. */
+  /** A point in an earlier run to continue from: the nemesis leaves the script alone up to this point, and strikes there first. */
   readonly branch?: TrialBranchPoint | undefined;
   /** Coverage points that few trials reach, at which the nemesis strikes in addition to those it draws. */
   readonly rare?: readonly CoveragePointId[] | undefined;

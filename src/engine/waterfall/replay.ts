@@ -17,7 +17,7 @@ import { Attempts } from './attempts.ts';
 import type { Activity } from './attempts.ts';
 import { WaitClassifier } from './waits.ts';
 
-/** Finding an obstacle reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
+/** Finding what delays a write reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
 const SAMPLE_SHARE = 0.01;
 const SAMPLE_MIN_US = 100;
 
@@ -60,7 +60,7 @@ export class WriteReplay {
     return false;
   }
 
-  /** The write's waterfall so far; null if the run has no such write. */
+  /** The breakdown of the write's latency so far (its waterfall); null if the run has no such write. */
   get waterfall(): Waterfall | null {
     const { rows, obstacle } = this.attempts;
     return this.write && { ...this.write, rows, obstacle };

@@ -45,14 +45,14 @@ const RELEASES = ['commit-proposed', 'rollback-proposed', 'unlocked'].map(
 const OTHER_RELEASES = ['store-1 txn.unlocked key=b startTs=30', 'store-1 txn.unlocked key=a startTs=31'];
 
 interface Life {
-  /** It is on a card. */
+  /** The trace line that begins the state's bar. It is on one of the explanation's cards. */
   readonly begins: string;
-  /** Each ends the bar. */
+  /** Trace lines that each end the state's bar. */
   readonly ends: readonly string[];
-  /** None of these ends the bar, or begins another. */
+  /** Trace lines that neither end the state's bar nor begin another. */
   readonly ignores: readonly string[];
   readonly origin?: TimedViolation;
-  /** Another card, without which the state explains nothing. */
+  /** The trace line of another card that must be present for the state's bar to be drawn. */
   readonly beside?: string;
   readonly lane?: string;
 }

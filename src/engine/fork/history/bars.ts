@@ -7,13 +7,13 @@ import type { HistoryScope } from './scope.ts';
 import { isOfKind, isLeaseCheck, losesLock, releasesLock, STATE_SPECS } from './states.ts';
 import type { RecordedState, StateSpec } from './states.ts';
 
-/** A bar of a history, with the queue item that began it and the record that ended it. */
+/** A bar in the timeline diagram of a race, with the queue item that began it and the record that ended it. */
 export type TracedBar<State extends StateId = StateId> = Extract<StateBar, StateBarOf<State>> & {
   readonly item: number;
   readonly last: TraceRecord | null;
 };
 
-/** Returns a bar for every state that is relevant to `focus`, up to the time `end`. */
+/** Returns a timeline bar for every process state that is relevant to the violation (`focus`), up to the time `end`. */
 export function barsOf(
   records: readonly TraceRecord[],
   leases: readonly LeaseChange[],
@@ -93,7 +93,7 @@ function lostLock(lock: TracedBar<'lock'>, records: readonly TraceRecord[]): Tra
   ];
 }
 
-/** Returns the bars of leader leases, only for a store that the violation names or that answered a card's read from its lease. */
+/** Returns the timeline bars of leader leases, only for a store that the violation names or that answered a displayed read from its lease. */
 function leaseBars(
   changes: readonly LeaseChange[],
   records: readonly TraceRecord[],

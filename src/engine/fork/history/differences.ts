@@ -8,7 +8,7 @@ import type { HistoryScope } from './scope.ts';
 import { isOfKind } from './states.ts';
 
 const DIFFERENCES_MAX = 3;
-/** The states that are reported if, with the rule on, they end sooner or never begin. */
+/** The process states that are reported as differences if, with the protocol rule on, they end sooner or never begin. */
 const WATCHED: readonly StateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
 /** The fields that identify the same event in the other run. */
 const IDENTITY = [
@@ -25,8 +25,8 @@ const IDENTITY = [
 ];
 
 /**
- * Returns what changes when the rule is on from its step. After that step the two runs also differ by chance, so only what the history
- * shows is compared.
+ * Returns what changes when the protocol rule is on from the step at which it matters. After that step the two runs also differ by chance,
+ * so only what the race's timeline diagram shows is compared.
  */
 export function differencesOf(
   { broken, step, saved }: Searched,
@@ -81,7 +81,7 @@ export function differencesOf(
   return [...own, ...ofBars, ...fate.filter((each) => !isTold(each))].slice(0, DIFFERENCES_MAX);
 }
 
-/** Returns the card and event that show the violation: the last write to the downstream cluster, or else the last card. */
+/** Returns the explanation's card and event that show the violation: the last write to the downstream cluster, or else the last card. */
 function harmedIn({ cards }: HistoryScope): { readonly card: number; readonly event: CardEvent } | undefined {
   const copy = cards.findLastIndex(({ events }) =>
     events.some((event) => 'sourceTs' in event && event.sourceTs > 0),

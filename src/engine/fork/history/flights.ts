@@ -7,7 +7,7 @@ import type { HandledItem } from '../recording.ts';
 import type { TracedBar } from './bars.ts';
 import type { HistoryScope } from './scope.ts';
 
-/** The kinds of messages that are drawn even when they are not slow. */
+/** The kinds of messages that the timeline diagram of a race draws even when they are not slow. */
 const TELLING: readonly string[] = [
   'raw.get-response',
   'raw.write-response',
@@ -20,7 +20,10 @@ const TELLING: readonly string[] = [
   'raft.gc-peer',
 ];
 
-/** Returns the messages that a history draws: those that lead to or from a card, and a slow one that begins a lease or a scan. */
+/**
+ * Returns the messages that the timeline diagram of a race draws: those that lead to or from a displayed event, and a slow one that begins
+ * a lease or a scan.
+ */
 export function historyMessagesOf(
   arrows: readonly CardArrow[],
   bars: readonly TracedBar[],

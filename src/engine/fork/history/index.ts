@@ -17,13 +17,13 @@ import { isOfKind, STATE_SPECS } from './states.ts';
  */
 const INSTANT_US = 5_000;
 const HANDOVER_US = 20_000;
-/** A history with more lanes or bars than these limits is not drawn. */
+/** The timeline diagram of a race is not drawn if it has more lanes or bars than these limits. */
 const LANES_MAX = 6;
 const BARS_MAX = 14;
 
 /** The states that only one process may hold at a time. */
 const EXCLUSIVE: readonly StateId[] = ['leads', 'leads-pd', 'replicates'];
-/** The states in which a protocol is under way. A card that falls inside one makes the failure a race. */
+/** The process states in which a protocol is under way. A failure counts as a race if one of its key events falls inside such a state. */
 const HALFWAY: readonly StateId[] = [
   'asks',
   'uncommitted',
@@ -42,7 +42,10 @@ const HALFWAY: readonly StateId[] = [
   'lost-lock',
 ];
 
-/** Builds the history (lanes, bars and arrows) of a failure that is a race. Returns null if it would show no more than the cards do. */
+/**
+ * Builds the timeline diagram (lanes, bars and arrows) of a failure that is a race. Returns null if the failure is no race, or the diagram
+ * would be too large.
+ */
 export function historyOf(
   found: Searched,
   { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
@@ -137,8 +140,8 @@ const leadsUntil = (bar: TracedBar<'merged'>, focus: HistoryScope) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
 /**
- * True if the failure is a race: exclusive states overlap, a slow message overtakes a card, a role changes hands, or a card at or after the
- * rule's step falls inside a running protocol.
+ * True if the failure is a race: exclusive states overlap, a slow message is in flight across a key event, a role changes hands, or a key
+ * event at or after the step at which the rule matters falls inside a running protocol.
  */
 function isRace(
   bars: readonly TracedBar[],
@@ -151,7 +154,7 @@ function isRace(
     ({ at, events: [event] }) =>
       at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
-  // A card that ends a state in the normal way does not count as inside that state.
+  // An event that ends a state in the normal way does not count as inside that state.
   const isInside = (bar: TracedBar) =>
     decisive.some(
       ({ at, events, isStep }) =>

@@ -3,7 +3,10 @@ import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { ofKind } from '../lookups.ts';
 
-/** The key, Regions and processes that an explanation's cards and violation refer to. A history draws only states that concern these. */
+/**
+ * The key, Regions and processes that a violation and its explanation refer to. The timeline diagram of a race draws only states that
+ * concern these.
+ */
 export class HistoryScope {
   /** The id of the violation's statement, such as `linearizability.read`. */
   readonly harm: string;
@@ -41,7 +44,7 @@ export class HistoryScope {
     );
   }
 
-  /** True if a card has an event of one of these kinds. */
+  /** True if the violation's explanation shows an event of one of these kinds. */
   has(...kinds: readonly TraceKind[]): boolean {
     return this.events.some(({ kind }) => kinds.includes(kind));
   }
@@ -55,7 +58,7 @@ export class HistoryScope {
     return starts.some((start) => this.harm.startsWith(start));
   }
 
-  /** True if a card has a write to the downstream cluster, which means that the fault lies after the capture. */
+  /** True if the violation's explanation shows a write to the downstream cluster, which means that the fault lies after the capture. */
   get hasCopies(): boolean {
     return this.events.some((event) => 'sourceTs' in event && event.sourceTs > 0);
   }

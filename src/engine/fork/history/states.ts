@@ -6,7 +6,7 @@ import { TARGET_WRITE_KINDS, WRITE_KINDS } from '../lookups.ts';
 import { processesOf } from '../relevance.ts';
 import type { HistoryScope } from './scope.ts';
 
-/** A bar of a history that has begun and not yet ended. */
+/** A bar in the timeline diagram of a race that has begun and not yet ended. */
 export interface OpenBar<State extends StateId = StateId> {
   readonly lane: ProcessId;
   readonly event: StateEvents[State];
@@ -20,7 +20,7 @@ export interface StateSpec<State extends StateId> {
   /** Returns the process on whose lane the bar is drawn. By default that is the process that made the record. */
   readonly lane?: (event: StateEvents[State], focus: HistoryScope) => ProcessId;
   readonly ends: (record: TraceRecord, bar: OpenBar<State>, focus: HistoryScope) => boolean;
-  /** If set, the bar's process gets a lane even if no card is about that process. */
+  /** If set, the bar's process gets a lane in the diagram even if none of the explanation's events is about that process. */
   readonly bringsLane?: true;
 }
 
@@ -76,8 +76,8 @@ const upstreamWrite = ({ event }: TraceRecord, focus: HistoryScope) =>
   event;
 
 /**
- * When each state of a history begins and ends. This table holds all that a history knows of the protocols, and nothing about a particular
- * story or rule.
+ * When each process state in the timeline diagram of a race begins and ends. The table describes the protocols, and nothing about a
+ * particular story or rule.
  */
 export const STATE_SPECS: { readonly [State in RecordedState]: StateSpec<State> } = {
   leads: {

@@ -13,7 +13,7 @@ export interface Cue {
   readonly kind: TraceKind;
   /** Returns the Region and processes involved, besides the process that traced the record; null if the record does not qualify. */
   readonly aim: (record: TraceRecord) => Partial<NemesisTarget> | null;
-  /** The kind of trouble that brings the event about, if a healthy run lacks it. */
+  /** The name of the kind of fault or operation that brings the event about, if a healthy run lacks it. */
   readonly needs: string | undefined;
 }
 
@@ -36,7 +36,7 @@ const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
 const towards = (other: ProcessId | undefined): Partial<NemesisTarget> =>
   other === undefined ? {} : { other };
 
-/** Returns the cues that can occur in a run of this document. */
+/** Returns the trace events at which the nemesis can strike (its cues) in a run of this document. */
 export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
   const { changefeeds, replicas, pd, streaming } = cluster;
   const targetOf = (changefeed: string): ProcessId | undefined => {

@@ -5,7 +5,7 @@ import { variantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 import { isFair } from './fairness.ts';
 
-/** Whether `action` is fair in a healthy cluster with these settings. */
+/** True if the nemesis may take `action` in a healthy cluster with these settings, because the real system is meant to survive it. */
 function isFairWith(action: Action, set: readonly string[]): boolean {
   const scenario = variantOf('first-light', [], ['workload=[]', 'churn=[]', ...set]);
   const engine = engineOf(scenario, false);

@@ -28,27 +28,27 @@ import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../../../mo
 import { migrationCommandsOf } from '../../../scenario/document/migration-commands.ts';
 import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
 
-/** The most draws made in search of a move that is possible. */
+/** The most random draws that the nemesis makes in search of a fault or operation that is possible. */
 const DRAWS_MAX = 6;
-/** A move lasts up to this many election timeouts, and down to a hundredth of that. */
+/** A fault that the nemesis injects usually lasts up to this many election timeouts, and down to a hundredth of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
-/** A move during which other moves are to happen draws its length from only this many octaves, so that it is long. */
+/** A fault during which other actions are to happen draws its length from only this many powers of two, so that it is long. */
 const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 const STRIKES_AT_A_MARK = 2;
 /** The longest pause between two checks for the next recovery step. */
 const ENDING_GAP_US = 200 * US_PER_MS;
-/** The longest pause between moves against streaming clusters. */
+/** The longest pause between the nemesis's actions against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
 
 /** Injects random actions into a run until `untilUs`, and then heals it. */
 export interface FaultInjector {
   readonly untilUs: SimTime;
   readonly nextAt: SimTime;
-  /** True while it waits for a trace record, so that the next queue item may bring `nextAt` forward. */
+  /** True while the fault injector waits for a trace record, so that the next queue item may bring `nextAt` forward. */
   readonly isWatching?: boolean;
-  /** Makes one move at the engine's current time. */
+  /** Injects the next fault or operation at the engine's current time. */
   strike(engine: Engine): void;
   heal(engine: Engine): void;
 }
@@ -65,7 +65,10 @@ interface Task {
 export class Nemesis implements FaultInjector {
   /** The document with the load and settings that this seed has drawn. */
   readonly scenario: ScenarioDoc;
-  /** The names of what this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
+  /**
+   * The names of what this seed has drawn: its main and other kinds of fault first, then the events at which it strikes, its load and its
+   * settings.
+   */
   readonly names: readonly string[];
   /** The faults that the nemesis has injected into stores while they relayed entries. */
   readonly toAgents: string[] = [];
@@ -73,9 +76,12 @@ export class Nemesis implements FaultInjector {
   private readonly rng: Rng;
   private readonly swarm: Swarm;
   private readonly electionUs: number;
-  /** The planned moves, sorted by time. */
+  /** The nemesis's planned actions, sorted by time. */
   private readonly agenda: Task[] = [];
-  /** The cues being waited for. A cue that has occurred is ignored for a while, or a frequent one would take every move. */
+  /**
+   * The trace events at which the nemesis waits to strike. An event that has occurred is ignored for a while, or a frequent one would take
+   * every strike.
+   */
   private watched: Swarm['cues'] = [];
   private focus: NemesisTarget | null = null;
   private lasting = 0;
@@ -87,8 +93,8 @@ export class Nemesis implements FaultInjector {
   private readonly unended: Action[] = [];
 
   /**
-   * With `asGiven`, the document's load, settings and filters stay unchanged. With `branch` they do too, and the faults begin at that
-   * point. The nemesis strikes at the coverage points in `rare`, besides those that it draws.
+   * With `asGiven`, the document's load, settings and filters stay unchanged. With `branch`, a point in an earlier run, they do too, and
+   * the faults begin at that point. The nemesis strikes at the coverage points in `rare`, besides those that it draws.
    */
   constructor(
     private readonly given: ScenarioDoc,
@@ -118,7 +124,7 @@ export class Nemesis implements FaultInjector {
     this.rng = rng;
     this.swarm = swarm;
     this.electionUs = electionUsOf(given);
-    // In a branch, the faults of the replayed run already use the first numbers.
+    // When continuing from a point in an earlier run, that run's faults already use the first numbers.
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
@@ -180,7 +186,7 @@ export class Nemesis implements FaultInjector {
     this.plan(at, (engine) => this.strikeAt(engine, { process, ...(region === null ? {} : { region }) }));
   }
 
-  /** Call with each trace record, so that the nemesis can strike at its cues. */
+  /** Call with each trace record, so that the nemesis can strike when an operation such as a split is in progress. */
   observe(record: TraceRecord): void {
     this.ending.observe(record.event);
     // A disaster is at its worst while writes are in flight to the target.
@@ -215,7 +221,10 @@ export class Nemesis implements FaultInjector {
     });
   }
 
-  /** Strikes at `aim` with a crash, a schema change, the script's disaster ahead of its time, or one of the seed's kinds of trouble. */
+  /**
+   * Strikes at the target `aim` with a crash, a schema change, the script's disaster ahead of its time, or one of the seed's kinds of
+   * fault.
+   */
   private strikeAt(engine: Engine, aim: Partial<NemesisTarget>): void {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
@@ -236,8 +245,8 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Plans the first strike of a branch. Whatever was broken at that moment is repaired some time later, as it would have been in the
-   * replayed run.
+   * Plans the first strike when continuing from a point in an earlier run. Whatever was broken at that moment is repaired some time later,
+   * as it would have been in that run.
    */
   private planBranch({ at, process, region, salt }: TrialBranchPoint): void {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
@@ -265,8 +274,8 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Plays one round of the theme, and plans the next for after this one's effects have had a moment to show, since the next round may well
-   * repair them.
+   * Injects the seed's main kind of fault once, and plans the next round for after this one's effects have had a moment to show, since the
+   * next round may well repair them.
    */
   private round(theme: Trouble, after: SimTime): void {
     const { rng, electionUs } = this;
@@ -281,7 +290,7 @@ export class Nemesis implements FaultInjector {
     });
   }
 
-  /** Returns the target of the next move. A focused seed keeps its Region for as long as that exists and is in use. */
+  /** Returns the target of the nemesis's next fault. A seed that focuses on one Region keeps it for as long as it exists and is in use. */
   private focused(frame: Frame): Partial<NemesisTarget> {
     // After a disaster only the downstream cluster, the targets and the tools are left.
     if (this.isLost) {
@@ -296,8 +305,8 @@ export class Nemesis implements FaultInjector {
   }
 
   /**
-   * Plays one of the seed's kinds of trouble. A targeted move may exceed the limit of simultaneous moves by one, because its moment does
-   * not come again.
+   * Injects one of the seed's kinds of fault or operation. One aimed at a particular moment may exceed the limit of simultaneous faults by
+   * one, because that moment does not come again.
    */
   private trouble(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
@@ -358,7 +367,7 @@ export class Nemesis implements FaultInjector {
     }
   }
 
-  /** Plays a kind of trouble, and plans the moves that accompany it. Returns false if it was not possible. */
+  /** Injects a kind of fault or operation, and plans the actions that accompany it. Returns false if it was not possible. */
   private attempt(engine: Engine, kind: Trouble, given: Partial<NemesisTarget>, lastsUs: number): boolean {
     const frame = engine.frame();
     const aim = completeTarget(given, frame, this.rng);
@@ -406,7 +415,7 @@ export class Nemesis implements FaultInjector {
     return this.swarm.untilUs - this.swarm.fromUs;
   }
 
-  /** Carries out a move and plans its end. Returns false if none of its actions was possible. */
+  /** Carries out one group of the nemesis's actions, and plans their undoing. Returns false if none of the actions was possible. */
   private play(engine: Engine, move: Move, frame: Frame, aim: NemesisTarget, lastsUs: number): boolean {
     const { rng, electionUs } = this;
     if (!this.ending.isPrepared) return false;

@@ -14,11 +14,11 @@ const THINK_ELECTIONS = 2;
 const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
 /**
- * The number of operations of a workload that the theme needs. A lock or a proposal lives for milliseconds, so it takes many for two to
- * overlap.
+ * The number of operations of a workload that the seed's main kind of fault depends on. A lock or a proposal lives for milliseconds, so it
+ * takes many for two to overlap.
  */
 const DENSE = 400;
-/** One in this many of the seeds whose theme has no needs keeps the document's own load. */
+/** One in this many seeds keeps the document's own load, among those whose main kind of fault needs no particular load or settings. */
 const AS_GIVEN_ONE_IN = 4;
 const [SHARED, READERS] = ['shared-keys', 'readers'];
 

@@ -5,7 +5,10 @@ import type { NemesisContext } from './target.ts';
 import { targetedRegion, targetedStore, upstreamRegions, upstreamStores } from './target.ts';
 import { oneOf } from './chance.ts';
 
-/* The actions of an operator. Each function lists what could be done in a scene, and the nemesis picks one that is possible. */
+/*
+ * The actions of an operator. Each function lists what could be done in the current state of the cluster, and the nemesis picks one that is
+ * possible.
+ */
 
 export function transfers(scene: NemesisContext): readonly Action[] {
   const row = targetedRegion(scene);

@@ -7,7 +7,7 @@ import { oneOf } from './chance.ts';
 /** The staleness values to draw from; half are current reads. The shortest staleness is mostly above the safe ts, so that reads fall back. */
 const STALENESS_MS = [0, 0, 0, 100, 700, 2_000] as const;
 
-/** Draws an action that changes a reader's policy. */
+/** Draws an action that changes a read client's replica-read policy and staleness. */
 export function drawReadPolicy(reader: string, rng: Rng): Action {
   const stalenessUs = oneOf(STALENESS_MS, rng) * US_PER_MS;
   const bounded = stalenessUs > 0 && rng.chance(1, 3) ? 'yes' : 'no';

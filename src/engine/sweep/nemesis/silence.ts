@@ -58,7 +58,10 @@ function silence(
     .map(({ id }) => ({ do: 'fault', id: '', ...faultOf(id) }));
 }
 
-/** Makes connections between and within all zones break now and then. That loses single messages at moments that no cue covers. */
+/**
+ * Makes connections between and within all zones break now and then. That loses single messages at moments that the nemesis does not aim
+ * at.
+ */
 export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] {
   const zones = [...new Set(frame.processes.map(({ az }) => `az:${az}`))];
   const lossPpm = oneOf([3_000, 10_000, 30_000], rng);

@@ -9,12 +9,12 @@ import type { Frame } from '../../../model/frame.ts';
 /** A view that takes longer than this per row is sped up during healing. */
 const HEALTHY_ROW_US = US_PER_MS;
 
-/** Each broker and capture crashes in one of this many moves. */
+/** Each time the nemesis acts against streaming clusters, each broker and capture crashes with a chance of one in this many. */
 const CHANGEFEED_CRASH_ONE_IN = 40;
 
 /**
- * Draws a move against each streaming cluster, and now and then against their changefeed. Among so many processes, the general draws would
- * seldom hit one.
+ * Draws random actions against each streaming cluster, and now and then against their changefeed. Among so many processes, the general
+ * draws would seldom hit one.
  */
 export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
@@ -30,7 +30,7 @@ export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly
   ];
 }
 
-/** Draws a move against one streaming cluster. Clusters side by side keep their scopes, since they exist to be compared. */
+/** Draws random actions against one streaming cluster. Clusters side by side keep their checkpoint scopes, since they exist to be compared. */
 function clusterTrouble(
   { id: stream, views, processes }: StreamRow,
   isAlone: boolean,

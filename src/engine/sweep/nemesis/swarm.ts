@@ -22,7 +22,7 @@ const FROM_US = 600 * US_PER_MS;
  * timeouts to pass.
  */
 const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
-/** A length in election timeouts that allows two rounds of a theme that waits for an election. */
+/** A length in election timeouts that allows two rounds of a fault that lasts until a new leader is elected. */
 const ELECTION_ROUNDS = 8;
 /** The shortest fault phase with streaming clusters, which take seconds to recover. */
 const STREAMING_US = 6 * US_PER_S;
@@ -33,7 +33,10 @@ const STREAMING_US = 6 * US_PER_S;
 const FLUSH_ROUNDS = 3;
 /** Faults continue for this many election timeouts after the last step of a recovery is due. */
 const ENDING_ELECTIONS = 2;
-/** The lengths of a branch, in election timeouts. They are short because a branch explores what follows right after its coverage point. */
+/**
+ * The lengths of the fault phase, in election timeouts, when continuing from a coverage point of an earlier run. They are short because
+ * such a trial explores what follows right after that point.
+ */
 const BRANCH_LENGTHS = [1, 2, 3, 4] as const;
 /** Half of the seeds strike at coverage points, and each of those picks one point in this many. */
 const MARKS_ONE_IN = 8;
@@ -45,9 +48,9 @@ const MARKS_ONE_IN = 8;
 export interface Swarm {
   readonly fromUs: SimTime;
   readonly untilUs: SimTime;
-  /** The seed's main kind of trouble, which is played round after round beside the others. */
+  /** The seed's main kind of fault, which is injected round after round beside the others. */
   readonly theme: Trouble | undefined;
-  /** A second theme, for captures and their targets. */
+  /** A second main kind of fault, aimed at captures and their targets. */
   readonly downstream: Trouble | undefined;
   /** If true, the seed leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
   readonly isDownstreamOnly: boolean;
@@ -55,11 +58,11 @@ export interface Swarm {
   readonly cues: readonly Cue[];
   /** The coverage points at which the nemesis strikes. */
   readonly marks: ReadonlySet<CoveragePointId>;
-  /** The mean time between moves. */
+  /** The mean time between the nemesis's random actions. */
   readonly gapUs: number;
-  /** How many moves may be in effect at once. With more, the cluster would make no progress at all. */
+  /** How many injected faults may be in effect at once. With more, the cluster would make no progress at all. */
   readonly atOnce: number;
-  /** If true, the moves keep to one Region, and mostly to one store. */
+  /** If true, the injected faults keep to one Region, and often to one process. */
   readonly isFocused: boolean;
 }
 
@@ -77,15 +80,15 @@ function flushIntervalOf({ cluster }: ScenarioDoc): number {
   );
 }
 
-/** Seeds take the themes in turn, so that even a short sweep has them all. One seed in each cycle has no theme. */
+/** Seeds take the main kinds of fault (themes) in turn, so that even a short sweep has them all. One seed in each cycle has no theme. */
 function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true);
   return themes[seed % (themes.length + 1)];
 }
 
 /**
- * Draws a second theme, for captures and targets. They hardly interact with the cluster's faults, so one trial can test both, and only such
- * themes reach their rare cases.
+ * Draws a second main kind of fault, for captures and their targets. Such faults hardly interact with the cluster's, so one trial can test
+ * both, and only as a main kind do they reach their rare cases.
  */
 function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream === true);
@@ -165,7 +168,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     ),
     troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
     cues: [...new Set([...ofTheme, ...cues])],
-    // With a theme, other moves are rarer, because the theme needs a cluster that still serves.
+    // With a main kind of fault, other faults are rarer, because the main one needs a cluster that still serves.
     gapUs: Math.ceil((untilUs - fromUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),
     atOnce: oneOf(theme === undefined ? [1, 2, 2, 3] : [1, 1, 2], rng),
     isFocused: rng.chance(1, 2),

@@ -12,7 +12,7 @@ export interface NemesisTarget {
   readonly other: ProcessId;
 }
 
-/** The context from which the nemesis draws a move. */
+/** The cluster state, target and random stream from which the nemesis draws its next actions. */
 export interface NemesisContext {
   readonly frame: Frame;
   readonly aim: NemesisTarget;

@@ -23,7 +23,7 @@ import { cutOffCapture, flakyNetwork, isTarget, silentService, silentTarget } fr
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
 export type Move = (scene: NemesisContext) => readonly Action[];
 
-/** A load, or a variation of the settings, without which a kind of trouble seldom has any effect. */
+/** A load, or a variation of the settings, without which a kind of fault seldom has any effect. */
 export type ThemeNeed =
   | 'raw keys'
   | 'transactions'
@@ -34,21 +34,24 @@ export type ThemeNeed =
 /** A kind of fault or operation that the nemesis can inject. Each seed uses a few. */
 export interface Trouble {
   readonly name: string;
-  /** The relative chance that a seed uses this kind of trouble. */
+  /** The relative chance that a seed uses this kind of fault or operation. */
   readonly weight: number;
   readonly move: Move;
-  /** A second move, made a few times on the same Region while the first lasts. */
+  /** Draws further actions, which are taken a few times, mostly on the same Region, while the fault lasts. */
   readonly meanwhile?: Move;
-  /** If set, the move lasts until the other replicas can have elected a new leader. */
+  /** If set, the fault usually lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
-  /** If set, this trouble can be a seed's theme, and the seed then mostly has this load and these settings. */
+  /** If set, this can be a seed's main kind of fault (its theme), and the seed then mostly has this load and these settings. */
   readonly asTheme?: readonly ThemeNeed[];
   /**
-   * The cues at which this trouble also begins when it is the theme. A fault that is already active often keeps an operation from starting
-   * at all.
+   * The names of the trace events at which this fault also begins when it is the seed's main kind. A fault that is already active often
+   * keeps an operation from starting at all.
    */
   readonly alsoAt?: readonly string[];
-  /** If set, this trouble targets captures or their targets. As a theme it is played beside one that targets the cluster. */
+  /**
+   * If set, this fault is aimed at captures or their targets. As a seed's main kind, it is injected beside one that is aimed at the
+   * cluster.
+   */
   readonly isDownstream?: true;
   /** If set, this is an operator's action rather than a failure. */
   readonly isOperation?: true;
@@ -279,7 +282,7 @@ const operation = (name: string, weight: number, list: Move): Trouble => ({
 
 const regionChange = overruling(anyOf(splits, merges, merges, transfers));
 
-/** The kinds of trouble that need more than one replica. */
+/** The nemesis's faults and operations that need more than one replica. */
 const REPLICATED: readonly Trouble[] = [
   operation('transfer', 4, transfers),
   operation('replicas', 2, replicaChanges),
@@ -307,7 +310,7 @@ const REPLICATED: readonly Trouble[] = [
   },
 ];
 
-/** The kinds of trouble that need a changefeed. */
+/** The nemesis's faults and operations that need a changefeed. */
 const CAPTURED: readonly Trouble[] = [
   { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
   { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
@@ -350,7 +353,7 @@ const CAPTURED: readonly Trouble[] = [
   },
 ];
 
-/** Returns the kinds of trouble that can matter in this document. A new kind of fault is included without an edit here. */
+/** Returns the faults and operations that the nemesis can use on this document. A new kind of fault is included without an edit here. */
 export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   return [
     operation('split', 3, splits),

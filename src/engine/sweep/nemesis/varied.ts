@@ -7,7 +7,10 @@ import { drawLoad } from './load.ts';
 import { drawSettings } from './settings.ts';
 import type { Swarm } from './swarm.ts';
 
-/** One seed in this many ignores its theme's needs, so that the theme also meets loads and settings that nobody has thought of. */
+/**
+ * One seed in this many ignores the load and settings that its main kind of fault needs, so that the fault also meets ones that nobody has
+ * thought of.
+ */
 const WITHOUT_NEEDS_ONE_IN = 8;
 
 /** Returns the document with the load, settings and filters that a seed draws, and their names. */
