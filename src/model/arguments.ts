@@ -19,7 +19,7 @@ export function formatArgument(value: unknown): string {
   return json.length > 60 ? `${json.slice(0, 57)}…` : json;
 }
 
-/** Programs also pass what JSON cannot write: NaN, a BigInt, a function, an object that contains itself. */
+/** Formats a value as JSON, with a fallback for what JSON cannot represent: NaN, a BigInt, a function, a circular object. */
 function jsonOf(value: unknown): string {
   if (typeof value === 'number') return String(value);
   try {

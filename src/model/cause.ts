@@ -12,7 +12,10 @@ import type {
 export interface Cause {
   /** The root cause, as a clause of a sentence. */
   readonly says: CauseStatement;
-  /** The processes at the root cause: both ends of a link, or all that a majority lacks. Empty if no process is the cause. */
+  /**
+   * The processes at the root cause, such as both ends of a cut link, or the members that a majority lacks. Empty if no process is the
+   * cause.
+   */
   readonly who: readonly ProcessId[];
   /** The id of the fault that is the root cause, if there is one. */
   readonly fault: string | null;
@@ -42,7 +45,7 @@ export const CAUSE_ENDS = {
   'heal-delay': 'action',
   recovery: 'action',
   change: 'action',
-  /** Ending a named transaction that is idle. */
+  /** Ending a transaction that a user began with `txnBegin` and left idle. */
   commit: 'action',
   unknown: 'unknown',
 } as const;

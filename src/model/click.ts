@@ -1,8 +1,11 @@
-/** How a user's click changes a run, apart from adding its action. */
+/** How an action from the page changes a run's later commands and its end, apart from being added. */
 export interface ClickMode {
-  /** Which of the future commands are kept. An action in the past also discards the `script`. */
+  /**
+   * Which of the run's future commands are kept when a user acts: all, the scenario's `script`, or none. An action in the past discards the
+   * script too.
+   */
   readonly keeps: 'everything' | 'script' | 'nothing';
   readonly continues: 'always' | 'if-ended';
-  /** True if a split, a merge or a leader transfer is followed by a test write (`scenario/document/test-write.ts`). */
+  /** True if a split, merge or leader transfer is followed by a `put` timed to run into it (`scenario/document/test-write.ts`). */
   readonly sendsTestWrite?: boolean;
 }

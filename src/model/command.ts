@@ -4,7 +4,7 @@ import type { SimTime } from './time.ts';
 
 export type ActionKind = keyof typeof ACTION_DECLARATIONS;
 
-/** The action of each kind. Its fields are the parameters that `actions/` declares. */
+/** Maps each kind of action to its type, whose fields are the parameters that `actions/` declares. */
 export type ActionOf = {
   readonly [K in ActionKind]: { readonly do: K } & ActionFields<(typeof ACTION_DECLARATIONS)[K]['params']>;
 };

@@ -12,7 +12,7 @@ export type RunCondition =
   | { readonly on: 'violation' }
   /** Stops when a write's latency, or a sampled lag of the changefeed furthest behind, exceeds `aboveMs`. */
   | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: number }
-  /** Stops at the next caption of the story. */
+  /** Stops when the scenario's next caption is shown. */
   | { readonly on: 'caption' }
   /** Stops at a log line that contains `words`, ignoring case. */
   | { readonly on: 'log'; readonly words: string }

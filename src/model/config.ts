@@ -27,9 +27,9 @@ export type PdSchedulerName = (typeof PD_SCHEDULERS)[number];
 
 /** The protocol rules that differ from their default. All are listed under docs/reference/rules.md. */
 export interface RuleSet {
-  /** The ids of rules that do not hold in this run. */
+  /** The ids of the protocol rules that are switched off in this run. */
   readonly off: readonly string[];
-  /** The ids of rules that the real systems lack, and that hold in this run. Absent: none. */
+  /** The ids of protocol rules that the real systems lack, and that are switched on in this run. Absent: none. */
   readonly on?: readonly string[];
 }
 
@@ -39,22 +39,22 @@ export interface RuleSwitch {
   consult(): boolean;
 }
 
-/** The rules of a running simulation: the scenario's rules, and optionally a switch, which a document never has. */
+/** The protocol rules of a running simulation: the scenario's, and optionally a `switch` that turns one rule on in mid-run. */
 export interface RunRules extends RuleSet {
   readonly switch?: RuleSwitch;
 }
 
-/** True if a rule of the real systems holds, which it does unless it is switched off. */
+/** True if the protocol rule `id`, which the real systems have, is in force. It is unless the run switches it off. */
 export function ruleOn(rules: RunRules, id: string): boolean {
   return rules.switch?.rule === id ? rules.switch.consult() : !rules.off.includes(id);
 }
 
-/** True if a rule that the real systems lack holds, which it does only if it is switched on. */
+/** True if the protocol rule `id`, which the real systems lack, is in force. It is only if the run switches it on. */
 export function extraRuleOn(rules: RunRules, id: string): boolean {
   return rules.switch?.rule === id ? rules.switch.consult() : (rules.on ?? []).includes(id);
 }
 
-/** Whether anything that leaders do depends on where replicas are. */
+/** True if Raft leaders need to know the zones of replicas: for follower replication or group commit. */
 export function needsZones({ replication }: SystemConfig): boolean {
   return replication.mode !== 'leader' || replication.groupCommit;
 }

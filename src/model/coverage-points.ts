@@ -2,7 +2,10 @@ import type { ProcessId, RegionId } from './ids.ts';
 import { LIMIT_IDS, type LimitId } from './server-limits.ts';
 import type { SimTime } from './time.ts';
 
-/** The coverage points: branches for rare cases, and moments between two durable steps. The part before the dot names the subsystem. */
+/**
+ * The coverage points, which record that a run reached a rare branch or a moment between two durable steps. The part before the dot names
+ * the subsystem.
+ */
 const PLACES = [
   // Raft and the raftstore.
   'raft.apply-overtaken-by-snapshot',
@@ -98,7 +101,7 @@ const PLACES = [
   'txn.read-below-safe-point',
   'txn.read-meets-memory-lock',
   'txn.write-below-safe-point',
-  // Readers.
+  // Follower reads and stale reads.
   'read.below-safe-point',
   'read.data-is-not-ready',
   'read.follower-waits-for-apply',
@@ -171,7 +174,7 @@ const PLACES = [
   'recovery.flashback-starts-over',
   'recovery.redo-applies-ddl',
   'recovery.tool-restarted',
-  // Streaming.
+  // The streaming database.
   'stream.barrier-waits-for-merge',
   'stream.log-lost',
   'stream.node-rejoined',
@@ -219,7 +222,7 @@ export interface CoverageHit {
   readonly at: SimTime;
 }
 
-/** The point at which a hunt's trial diverges from the run that it replays. Each `salt` gives another continuation. */
+/** The point at which a search for a failing run branches off from an earlier run that it replays. Each `salt` gives another continuation. */
 export interface TrialBranchPoint extends Omit<CoverageHit, 'mark' | 'process'> {
   readonly process: ProcessId | null;
   readonly salt: number;

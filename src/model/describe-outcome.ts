@@ -5,11 +5,14 @@ import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
 
 /**
- * Chooses the sentences that describe an outcome. They lead with durations, because a stuck thread sends nothing more, so percentiles
- * hardly move.
+ * Chooses the sentences that describe a run's outcome. They lead with the lengths of outages rather than percentiles, which hardly move
+ * because a stuck client thread sends nothing more.
  */
 
-/** Describes an outcome: writes, reads and delivery, then what was damaged or not judged. Violations are described elsewhere. */
+/**
+ * Describes a run's outcome: writes, reads, changefeeds and views, then data damaged by the user's actions and what the checks could not
+ * judge. Violations are described elsewhere.
+ */
 export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
   const service = [...describeService(outcome), ...describeReads(outcome)];
@@ -22,7 +25,7 @@ export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   return [...told, ...tellCaveats(outcome)];
 }
 
-/** Describes the commands that did not take effect, and those that would be refused as new actions. */
+/** Describes the commands that did not take effect, and those that ran from a saved scenario but would be refused if a user gave them now. */
 export function describeCommandProblems({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
   return [
     ...discouraged.map(({ says, why }): OutcomeStatement => ['outcome.discouraged', says, why]),
@@ -52,7 +55,7 @@ export function describeService(outcome: Outcome): OutcomeStatement[] {
   return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
 }
 
-/** Describes the current and past gaps and failures of the `reads` workloads; empty if there were none. */
+/** Describes the current and past outages and failed reads of the `reads` workloads; empty if there were none. */
 export function describeReadProblems({ reads }: Outcome): OutcomeStatement[] {
   if (reads === undefined) return [];
   const { answered, failed, stuck, longestGap, openGaps } = reads;
@@ -67,7 +70,7 @@ export function describeReadProblems({ reads }: Outcome): OutcomeStatement[] {
   return told;
 }
 
-/** Describes the readers' gaps and failures, or else how many reads were answered; empty without readers. */
+/** Describes the outages and failures of the `reads` workloads, or else how many reads were answered; empty without such a workload. */
 export function describeReads(outcome: Outcome): OutcomeStatement[] {
   const lack = describeReadProblems(outcome);
   return lack.length > 0 || outcome.reads === undefined
@@ -84,7 +87,7 @@ export function readerClause({
   return [`effect.${figure}`, subject ?? '', b, a];
 }
 
-/** Describes what has no write service right now; empty if everything has. */
+/** Describes the write outages that are in progress; empty if there are none. */
 export function describeOpenGaps(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
   const open = service.gaps.filter(({ untilMs }) => untilMs === null);
@@ -135,14 +138,14 @@ function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[
   if (moved !== undefined) return [['outcome.back', gapLengthMs(moved, atMs)]];
   const outages = gaps.filter((gap) => !isLockWait(gap));
   if (outages.length === 0) return tellLockWait(gaps, atMs);
-  // Regions with only a short gap are left out, so that they are not reported with the length of the longest.
+  // Regions with only a short outage are left out, so that they are not reported with the length of the longest.
   const longest = longestMs(outages, atMs);
   const regions = regionsOfGaps(outages.filter((gap) => 2 * gapLengthMs(gap, atMs) >= longest));
   const longer = gaps.filter((gap) => gapLengthMs(gap, atMs) > longest);
   return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
 }
 
-/** Describes the longest of the given gaps, if it is a wait for a row lock. */
+/** Describes the longest of the given write outages, if it is a wait for a row lock. */
 function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
   const [gap] = gaps.toSorted((a, b) => gapLengthMs(b, atMs) - gapLengthMs(a, atMs));
   return gap?.lockedKey === undefined
@@ -150,7 +153,7 @@ function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
     : [['outcome.locked', gap.lockedKey, gapLengthMs(gap, atMs), gap.untilMs !== null]];
 }
 
-/** Returns the Regions that the gaps affect; empty if any gap affects all keys. */
+/** Returns the Regions that the write outages affect, or only their real number for a sampled import. Empty if any outage affects all keys. */
 export function regionsOfGaps(gaps: readonly Gap[]): NamedRegions {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
   const weights = new Map(
@@ -222,7 +225,10 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
   return [['outcome.views-follow', readable.length, oldestMs(readable)]];
 }
 
-/** Describes the first damage and the first unjudged item that the earlier sentences do not cover. */
+/**
+ * Describes the first damage to data that is not a loss of upstream writes, and the first thing that the checks could not judge, other than
+ * unfinished work.
+ */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
   const damaged = damage.find((says) => !isLostUpstream(says));
   const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');

@@ -3,9 +3,9 @@ import type { SimTime } from './time.ts';
 import type { Obstacle } from './waterfall.ts';
 
 export interface DisruptionCause extends Obstacle {
-  /** When this cause first applied. */
+  /** When this cause of an outage or lag spike first applied. */
   readonly from: SimTime;
-  /** True if something was broken or stopped. Any other cause is a recovery step or ordinary work. */
+  /** True if the cause of the outage or lag spike is something broken or stopped, rather than a recovery step or ordinary work. */
   readonly isFailure: boolean;
 }
 
@@ -14,20 +14,20 @@ export interface SpikePeak extends LagPoint {
   readonly usualUs: number;
 }
 
-/** An outage of writes or of a reader, or a spike in the lag of a changefeed or view, with what caused it. */
+/** An outage of writes or of a read client, or a spike in the lag of a changefeed or view, with what caused it. */
 export interface Disruption {
   readonly of: 'writes' | 'reader' | 'changefeed' | 'view';
   /** The id of the reader, changefeed or view, as in the outcome; '' for writes. */
   readonly id: string;
   readonly from: SimTime;
   readonly to: SimTime;
-  /** The highest point of a spike; null for an outage. */
+  /** The highest point of a lag spike; null for an outage. */
   readonly peak: SpikePeak | null;
-  /** One or two causes, the main one first. */
+  /** The one or two causes of the outage or lag spike, the main one first. */
   readonly causes: readonly DisruptionCause[];
 }
 
-/** Sorts costs in descending order: lag spikes by their peak, and outages by their length. */
+/** Sorts disruptions in descending order: lag spikes by their peak, and outages by their length. */
 export function greatestFirst(costs: readonly Disruption[]): Disruption[] {
   const sizeOf = ({ peak, from, to }: Disruption) => peak?.us ?? to - from;
   return costs.toSorted((a, b) => sizeOf(b) - sizeOf(a));

@@ -14,7 +14,10 @@ export interface MissingTxn {
   readonly missing: readonly string[];
 }
 
-/** The watermarks of a changefeed, in pipeline order. One is TS_ZERO if nothing has reached its stage, or the changefeed has no such stage. */
+/**
+ * The watermarks of a changefeed, in pipeline order. A watermark is TS_ZERO if nothing has reached its stage, or the changefeed has no such
+ * stage.
+ */
 export const WATERMARKS = ['pulled', 'flushed', 'durable', 'applied', 'checkpoint', 'syncpoint'] as const;
 export type Watermark = (typeof WATERMARKS)[number];
 

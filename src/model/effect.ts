@@ -27,7 +27,7 @@ export type Effect =
       readonly offsetUs: number;
       readonly driftPpm: number;
     }
-  /** A local worker takes this much longer for each batch, which is all the work that waits when it begins. */
+  /** A worker thread of a process takes this much longer for each batch, which is all the work that is queued when the batch begins. */
   | { readonly type: 'lane-slow'; readonly process: ProcessId; readonly lane: string; readonly addUs: number }
   /** A local worker (apply, cdc …) stops taking work: all of it, or only work tagged with `tag`. */
   | {
@@ -37,7 +37,7 @@ export type Effect =
       readonly tag?: string;
     };
 
-/** Returns the tag that marks work for one Region, on any lane. */
+/** Returns the tag that marks a worker's tasks for one Region, so that a fault can stall only those. */
 export function regionTag(region: RegionId): string {
   return `region:${region}`;
 }

@@ -6,7 +6,7 @@ import type { SimTime } from './time.ts';
 /** The measurements of one time range of a run, in µs. `engine/figures/` collects them, and {@link FIGURES} derives metrics from them. */
 export interface RangeMeasurements {
   readonly writes: {
-    /** The latencies of the writes that were answered as fast as network distance allows. */
+    /** The latencies of the writes that took no longer than network distance explains. */
     readonly quick: QuantileSketch;
     /**
      * The latencies of the `quick` writes and of all slower ones, whether answered, failed or pending. A write that failed at once has no
@@ -28,12 +28,12 @@ export interface RangeMeasurements {
   readonly sessionsLost: number | null;
   /** Metrics of materialized views; null without a streaming cluster. `othersWorstUs` covers the views that no command has slowed or failed. */
   readonly views: { readonly othersWorstUs: number | null; readonly logBytes: number } | null;
-  /** Measurements that only the checks' observers make; null for a copy of a run, which has no observers. */
+  /** Measurements that are made by the invariant checks; null for a copy of a run, which runs no checks. */
   readonly observed: {
     readonly operations: { readonly count: number; readonly from: SimTime; readonly to: SimTime };
     readonly cdc: QuantileSketch;
     readonly replicaLag: QuantileSketch;
-    /** The age of the newest state that a recovery could reach. It stops growing at a disaster. */
+    /** The age of the newest state that a disaster recovery could restore. It stops growing at a disaster. */
     readonly atRisk: LagStats;
     /** The data loss of a disaster. Null until a recovery has begun, unless no recovery method is prepared. */
     readonly loss: RecoveryReport | null;
@@ -80,11 +80,11 @@ export const FIGURES = {
   writeP99Ms: fromUs(({ writes }) => writes.latency.quantile(99)),
   slowestWriteMs: fromUs(({ writes: { latency } }) => (latency.count === 0 ? null : latency.max)),
   meanWriteMs: fromUs(({ writes }) => writes.latency.mean),
-  /** The mean latency of the writes that did not wait. */
+  /** The mean latency of the writes that took no longer than network distance explains; null if there are too few. */
   quickWriteMs: fromUs(({ writes: { quick } }) => (quick.count < MIN_WRITES_FOR_MEAN ? null : quick.mean)),
-  /** The total time without write service: the length of the union of all gaps. */
+  /** The total time in which some keys had no write service. Overlapping outages count once. */
   withoutServiceMs: ms(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
-  /** The total time during which some write waited, with or without a gap in service. */
+  /** The total time during which some write was delayed, whether or not that counted as an outage. */
   waitingMs: ms(({ waitingUs }) => waitingUs / US_PER_MS),
 
   lagMs: fromUs(({ lag }) => lag.presentUs),

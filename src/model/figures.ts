@@ -6,7 +6,7 @@ export interface Figure {
   readonly name: string;
   readonly a: number | null;
   readonly b: number | null;
-  /** `b / a`; null if either is missing or `a` is 0. */
+  /** The ratio `b / a` of the metric in the two reports; null if either value is missing or `a` is 0. */
   readonly ratio: number | null;
 }
 
@@ -20,7 +20,7 @@ export interface Variant {
 export interface CompareReport extends Pick<Report, 'scenario' | 'seed'> {
   readonly a: Variant;
   readonly b: Variant;
-  /** The differences that exceed chance; empty if there are none. */
+  /** The differences between the two compared runs that exceed chance; empty if there are none. */
   readonly effects: readonly Effect[];
   /** Every number of both reports, with no test of whether a difference is significant. */
   readonly figures: readonly Figure[];
@@ -65,7 +65,7 @@ function numbersOf(report: Report): ReadonlyMap<string, number> {
   };
   for (const [name, value] of Object.entries(report)) {
     if (!APART.includes(name)) visit(value, name);
-    // Lists each reader's numbers next to their totals in the outcome, not after the long list of message kinds.
+    // Lists each `reads` workload's numbers next to the totals of reads, not after the long list of message kinds.
     if (name === 'outcome') for (const reader of report.reads ?? []) visit(reader, `reads.${reader.id}`);
   }
   for (const { views, restarts, ...stream } of report.streaming ?? []) {

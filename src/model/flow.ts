@@ -4,9 +4,9 @@ import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState } from './trace.ts';
 
-/** The content of a message, as data. The page formats it as text. */
+/** The content of a simulated network message, as data. The page formats it as text. */
 export interface MessageContent {
-  /** The key of the page's label for the message, or else the message's kind. */
+  /** The id of the label that the page shows for a network message, or else the message's kind. */
   readonly what: string;
   /** What the message is about, such as the types of its entries or the name of an error. */
   readonly of: readonly string[];
@@ -40,7 +40,7 @@ export interface FlowArrow extends FlowEvent {
   readonly fate: 'arrives' | 'lost' | 'waits';
   readonly family: FlightFamily;
   readonly content: MessageContent;
-  /** The number of messages that this arrow represents: itself and its repeats up to the next step. */
+  /** The number of messages that this arrow of a sequence diagram represents: its own and the repeats up to the command's next step. */
   readonly count: number;
 }
 
@@ -54,10 +54,10 @@ export interface FlowRole {
 }
 
 export interface FlowLane {
-  /** A process, or `pd`, `etcd` or `downstream` for several that share the lane. */
+  /** The id of a lane in a sequence diagram: a process, or `pd`, `etcd` or `downstream` for several that share the lane. */
   readonly id: string;
   readonly processes: readonly ProcessId[];
-  /** The process's roles over time, starting with its role before the command. A shared lane has none. */
+  /** The roles of a lane's process over time, starting with its role before the command. A lane that several processes share has none. */
   readonly roles: readonly (FlowEvent & FlowRole)[];
 }
 
@@ -66,7 +66,7 @@ export interface Flow {
   readonly lanes: readonly FlowLane[];
   /** The messages, in the order in which they were sent. */
   readonly arrows: readonly FlowArrow[];
-  /** One mark for each step of the `FlowSpec`. `process` is '' if the step belongs to no process. */
+  /** One mark in the sequence diagram for each step of the command. `process` is '' if the step belongs to no process. */
   readonly marks: readonly (FlowEvent & { readonly process: ProcessId })[];
   /** The total number of messages sent between the command and its last step. */
   readonly sent: number;

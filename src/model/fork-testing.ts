@@ -4,7 +4,7 @@ import { US_PER_MS } from './time.ts';
 import type { TraceEvent, TraceRecord } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
 
-/** Hand-written traces, cards and messages. All times are given in ms. Tests only. */
+/** Test helpers that build traces, messages and the event cards that explain a violation. All times are given in ms. */
 
 export const ms = (time: number): number => time * US_PER_MS;
 
@@ -24,7 +24,7 @@ interface CardRecord extends TraceRecord {
 
 export interface Trace {
   readonly records: readonly CardRecord[];
-  /** One card for each marked record. */
+  /** One event card for each line of the test trace that is marked with `*` or `!`. */
   readonly cards: readonly EventCard[];
 }
 
@@ -62,7 +62,7 @@ export function violationOf(
   return { at: ms(time), check: id.slice(0, id.indexOf('.')), says: says as ViolationStatement };
 }
 
-/** A message along `way`, which is like `store-1>store-2`. */
+/** Builds a message for a test. `way` names its sender and receiver, as in `store-1>store-2`. */
 export function messageOf(kind: string, way: string, sent: number, arrived: number): SentMessage {
   const [from = '', to = ''] = way.split('>');
   return { kind, from, to, sentAt: ms(sent), at: ms(arrived) };

@@ -9,11 +9,17 @@ export interface TimedViolation {
   readonly at: SimTime;
   readonly check: string;
   readonly says: ViolationStatement;
-  /** True if a command, such as a lying disk, forfeited the guarantee. The run reports this as damage, and its trace has no record of it. */
+  /**
+   * True if the violation was expected, because a command such as a lying disk gave the guarantee up. The run reports it as damage, and its
+   * trace has no record of it.
+   */
   readonly isForfeited?: boolean;
 }
 
-/** The kinds of trace events that a card of "Why it broke" can show. Each has a plain sentence in every language. */
+/**
+ * The kinds of trace events that the explanation of a violation ("Why it broke") can show on a card. Each has a plain sentence in every
+ * language.
+ */
 export type CardKind =
   | 'fault.began'
   | 'process.crashed'
@@ -117,15 +123,18 @@ export interface SentMessage {
   readonly batch?: readonly (readonly [region: number, type: string])[];
 }
 
-/** One card of "Why it broke": the events of one process at one moment. */
+/** One card in the explanation of a violation ("Why it broke"): the events of one process at one moment. */
 export interface EventCard {
   readonly at: SimTime;
-  /** The process of the card's events; empty for a fault that affects no single process. */
+  /** The process in which the events shown on the card happened; empty for a fault that affects no single process. */
   readonly process: ProcessId;
-  /** The card's events. The rule's step may have none, since an omission leaves no record. Simultaneous faults share a card. */
+  /**
+   * The trace events shown on the card. The card for the step at which the disabled rule mattered may have none, since an omission leaves
+   * no record. Simultaneous faults share a card.
+   */
   readonly events: readonly CardEvent[];
   readonly isStep: boolean;
-  /** When the card's faults ended, if that was before the violation. */
+  /** When the faults shown on the card ended, if that was before the violation. */
   readonly healedAt: SimTime | null;
   /** When the store applied the write whose proposal the card shows. */
   readonly appliedAt: SimTime | null;
@@ -133,16 +142,22 @@ export interface EventCard {
   readonly messages: readonly SentMessage[];
 }
 
-/** Messages that lead from one card to a later one. `from` and `to` are indexes of cards. */
+/**
+ * An arrow in the explanation of a violation: the messages that lead from one event card to a later one. `from` and `to` are indexes of
+ * cards.
+ */
 export interface CardArrow {
   readonly from: number;
   readonly to: number;
   readonly messages: readonly SentMessage[];
 }
 
-/** Why a run without a rule failed: one history, and its two endings. */
+/** Explains why a run failed with a protocol rule off: the events that led to the violation, and how the run would have ended with the rule. */
 export interface Fork {
-  /** The cards, in the order of the run. At most one is the rule's step, and none is if no step was confirmed. */
+  /**
+   * The event cards that explain the violation, in time order. At most one is the step at which the disabled rule mattered, and none is if
+   * no such step was confirmed.
+   */
   readonly cards: readonly EventCard[];
   readonly arrows: readonly CardArrow[];
   /**
@@ -154,24 +169,27 @@ export interface Fork {
     readonly commands: readonly number[];
     readonly isProved: boolean;
   };
-  /** The operations that raced; null unless the failure is a race. */
+  /** The diagram of the operations that raced; null unless the violation comes from a race. */
   readonly history: RaceHistory | null;
-  /** The violation that the cards lead to. The violation in the headline is the same or a later one. */
+  /** The violation that the explanation's events lead to. The violation named in the page's headline is the same or a later one. */
   readonly origin: TimedViolation;
-  /** The cards of the other ending, in which the rule holds from its step on. */
+  /** The events that happen instead if the disabled rule is switched on at the step where it mattered. */
   readonly instead: readonly EventCard[];
   /**
-   * How the run ends if the rule holds from its step on, or from the start if there is no step. `spared`: only other checks still fail.
-   * `later`: the same check fails, but later.
+   * How the run ends if the disabled rule is switched on at the step where it mattered, or from the start if there is no such step.
+   * `spared`: only other checks still fail. `later`: the same check fails, but later.
    */
   readonly ending: 'clean' | 'spared' | 'later' | 'harmed';
 }
 
 /** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
 export interface RuleVerdict {
-  /** The run's first violation, or else its first finding of damage; null if it has neither, or if the rule was given. */
+  /**
+   * The run's first violation, or else the first that a command made expected (damage). Null if it has neither, or if the caller named the
+   * rule.
+   */
   readonly first: TimedViolation | null;
-  /** The rule that prevents the `first` violation; null if none of `tried` does. */
+  /** The disabled rule that, switched on, prevents the run's `first` violation; null if none of the `tried` rules does. */
   readonly rule: string | null;
   /** The first violation of each check that still fails with `rule` switched on. */
   readonly remaining: readonly TimedViolation[];
@@ -180,7 +198,10 @@ export interface RuleVerdict {
   readonly untried: number;
   /** The rules that prevent the violation together, if no single rule does. */
   readonly together?: readonly string[];
-  /** If `first` is damage, the first finding of each check. The run's trace has no record of these. */
+  /**
+   * If the run's `first` violation was expected after a command (damage), the first such violation of each check. The run's trace has no
+   * record of these.
+   */
   readonly forfeited?: readonly TimedViolation[];
 }
 

@@ -40,7 +40,7 @@ import type { ReadsRow } from './read-rows.ts';
  */
 export interface Frame {
   readonly at: SimTime;
-  /** The time of the next queue item. Until then only messages in flight and timers move. */
+  /** The time of the simulator's next event. Until then only messages in flight and timers move. */
   readonly validUntil: SimTime;
   readonly traceLength: number;
   readonly fingerprint: string;
@@ -54,7 +54,7 @@ export interface Frame {
   readonly flights: readonly FlightRow[];
   /** The total number of messages in flight. `flights` may be capped. */
   readonly flightsTotal: number;
-  /** The connections on which messages wait. */
+  /** The connections on which messages wait behind a network partition or for a handshake. */
   readonly backlogs: readonly BacklogRow[];
   readonly pd: readonly PdRow[];
   /** Why the upstream PD is unavailable; null while it serves. */
@@ -68,26 +68,26 @@ export interface Frame {
   readonly tables: TablesRow | null;
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
-  /** The state of the readers; null in a scenario without any. */
+  /** The state of the `reads` workloads; null in a scenario without any. */
   readonly reads: ReadsRow | null;
   /** The state of the transactions; null in a scenario without a transactional workload. */
   readonly transactions: TransactionsRow | null;
   readonly downstream: DownstreamRow | null;
-  /** The run's outcome so far. The parts that come from checks are as of their latest sample. */
+  /** The run's outcome so far. The parts that come from invariant checks are as of their latest sample. */
   readonly outcome: Outcome;
   readonly checks: readonly CheckRow[];
   /** Warnings: guarantees that the user's actions gave up, and what the checks could not judge. */
   readonly caveats: readonly Caveat[];
-  /** The alerts that the real alert rules would raise now. */
+  /** The alerts that the real systems' alert rules would raise now. */
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
   /** The progress of an undo recovery; null until one has found its syncpoint. */
   readonly undo: UndoRow | null;
-  /** The progress of the rehearsed plan; null in a scenario without one. */
+  /** The progress of the change to a real cluster that the scenario rehearses; null in any other scenario. */
   readonly rehearsal: RehearsalProgress | null;
-  /** The counts of the imported cluster; null unless the scenario was made from a real cluster. */
+  /** The Region and replica counts, scaled to the real cluster; null unless the scenario was imported from one. */
   readonly census: ImportedCounts | null;
   readonly faults: readonly FaultRow[];
   /** The upstream cluster's running timers and quorum rounds. Both lists are capped, and keep the oldest waits. */
@@ -95,7 +95,7 @@ export interface Frame {
   readonly rounds: readonly QuorumRoundRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
   readonly links: readonly LinkRow[];
-  /** How log entries travel between upstream stores; null before the first one, and with more than twelve stores. */
+  /** How log entries travel between upstream stores; null before the first entry is sent, and with more than twelve stores. */
   readonly replication: ReplicationRow | null;
 }
 
@@ -170,7 +170,7 @@ export interface PeerRow {
   readonly lead: PeerId;
   readonly commit: number;
   readonly applied: number;
-  /** True if the peer has committed entries on its disk to apply, and has applied none for 100 ms. */
+  /** True if the peer has committed entries on its disk whose apply has been due for at least 100 ms. */
   readonly isApplyLate?: true;
   readonly last: number;
   readonly persisted: number;
@@ -225,12 +225,15 @@ export interface RegionRow {
   /** True if the Region's resolved ts is late, or missing while its changefeed waits. The first 32 such Regions also have a `cause`. */
   readonly isLate?: true;
   readonly cause?: Cause;
-  /** True if the Region has at least two keys, so it can be split in the middle. `keys` cannot show this, since it counts versions. */
+  /**
+   * True if the Region has at least two distinct keys, so it can be split in the middle. The field `keys` cannot show this, since it counts
+   * versions.
+   */
   readonly hasTwoKeys: boolean;
-  /** Approximate number of keys and bytes. */
+  /** The Region's approximate number of keys, counting each version, and of bytes. */
   readonly keys: number;
   readonly bytes: number;
-  /** Writes and reads applied per second over the last second. */
+  /** The Region's writes and reads per second over the last second. */
   readonly writeQps: number;
   readonly readQps: number;
 }
@@ -263,7 +266,7 @@ export interface FlightRow {
   readonly family: FlightFamily;
   /** The Region that the message concerns; 0 for none or several. */
   readonly region: RegionId;
-  /** The number of messages that this row represents; a Raft batch has many. */
+  /** The number of messages that this in-flight message represents; a Raft batch has many. */
   readonly count: number;
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
@@ -281,7 +284,7 @@ export interface BacklogRow {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly messages: number;
-  /** The link works again, but the new connection is not open yet. */
+  /** True if the network link works again, but the new connection is not open yet. */
   readonly isReconnecting: boolean;
 }
 
@@ -294,11 +297,11 @@ export interface PdRow {
   readonly savedMs: number;
   readonly operators: readonly OperatorStatement[];
   /**
-   * Regions whose leader has not yet reported to this PD member, or has stopped, so that PD accepts no order for them. Only on the member
-   * that serves.
+   * Regions whose leader has not yet reported to this PD member, or has stopped, so that PD accepts no operator for them. Present only on
+   * the PD member that serves requests.
    */
   readonly unheard?: readonly RegionId[];
-  /** The schedulers and checkers that are on. Only on the upstream PD member that serves. */
+  /** PD's schedulers and checkers that are on. Present only on the upstream PD member that serves requests. */
   readonly schedulers?: readonly PdSchedulerName[];
 }
 
@@ -387,11 +390,14 @@ export interface ChangefeedRow {
   }[];
   /** The changefeed's pending schema changes; absent in a scenario without tables. */
   readonly ddl?: DdlRow;
-  /** What holds the slowest span back, as last reported to the owner, outermost first. The cause of a lag is in `outcome.delivery`. */
+  /**
+   * What holds the changefeed's checkpoint back, outermost reason first; usually its slowest span. The root cause of a lag is in
+   * `outcome.delivery`.
+   */
   readonly heldBy: readonly HoldReason[];
 }
 
-/** The schema changes that the owner knows of and is not done with. */
+/** The schema changes that a changefeed's owner knows of and has not finished. */
 export interface DdlRow {
   /** The resolved ts of the DDL job table. No table is replicated beyond it. */
   readonly resolvedTs: Ts;
@@ -437,7 +443,7 @@ export interface TargetRow {
   readonly parts: readonly TargetPart[];
   /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
-  /** How the target differs from upstream; null before there is anything to compare. */
+  /** How the changefeed's target differs from upstream; null before there is anything to compare. */
   readonly difference: Omit<DownstreamRow, 'drained'> | null;
   /** For a database with a bank's accounts: each balance, their sum, and the constant sum upstream. Otherwise null. */
   readonly balances: {
@@ -478,7 +484,7 @@ export interface WorkloadRow {
   readonly failed: number;
   readonly unknown: number;
   readonly inFlight: number;
-  /** Planned operations, 0 when endless. */
+  /** The number of operations that the workload plans; 0 if it is endless. */
   readonly total: number;
 }
 
@@ -495,7 +501,7 @@ export interface DownstreamRow {
 export interface CheckRow {
   readonly id: string;
   readonly title: string;
-  /** True if a client, or the reader of a target, can notice a violation of this check. */
+  /** True if a client, or a consumer of a changefeed's target, can notice a violation of this check. */
   readonly noticeable: boolean;
   readonly evaluations: number;
   readonly violations: number;
@@ -509,18 +515,18 @@ export interface AlertRow {
   readonly expr: string;
   readonly forS: number;
   readonly summary: string;
-  /** The labels of the series that fires. */
+  /** The labels of the metric series for which the alert fires. */
   readonly series: string;
   readonly since: SimTime;
 }
 
-/** How close an alert rule is to firing, in the series that is closest. */
+/** How close an alert rule is to firing, for the metric series that is closest. */
 export interface AlertGauge extends Pick<AlertRow, 'alert' | 'expr' | 'forS'> {
-  /** The metric's current value; null while it has no series. */
+  /** The current value of the alert rule's metric; null while it has no series. */
   readonly value: number | null;
   readonly comparison: '<' | '==' | '>=' | '>';
   readonly threshold: number;
-  /** For how many seconds the comparison has been true; null while it is false. */
+  /** For how many seconds the alert rule's condition has been true; null while it is false. */
   readonly heldS: number | null;
 }
 
@@ -584,10 +590,13 @@ export interface RelayingRow {
 export interface UndoRow {
   readonly mode: UndoMode;
   readonly phase: 'reads' | 'writes' | 'over';
-  /** When the current phase began; in the phase `over`, when the writing began. */
+  /** When the undo recovery's current phase began; in the phase `over`, when its writing began. */
   readonly since: SimTime;
   readonly total: number;
-  /** The inverse transactions around the one being written, each with its first rows. `ts` is that of the first commit that it undoes. */
+  /**
+   * The undo recovery's inverse transactions around the one being written, each with its first rows. `ts` is that of the first commit that
+   * it undoes.
+   */
   readonly inverses: readonly {
     readonly number: number;
     readonly state: 'next' | 'running' | 'done';

@@ -10,15 +10,15 @@ export interface HeatWindow {
   readonly columnUs: SimTime;
   readonly columns: number;
   readonly bands: number;
-  /** The encoded start key of each band, and its readable form. The first is '' (the beginning of the key space). */
+  /** The encoded start key of each key band of the heat map, and its readable form. The first is '' (the beginning of the key space). */
   readonly startKeys: readonly string[];
   readonly startWords: readonly string[];
-  /** The Region that holds each cell's band; 0 if none was known. */
+  /** For each cell of the heat map, the Region that holds its keys; 0 if none was known. */
   readonly regions: Int32Array;
-  /** The store that led each cell's Region; 0 if none did. */
+  /** For each cell of the heat map, the store that led its Region; 0 if none did. */
   readonly leaders: Int16Array;
-  /** Applied writes per second. */
+  /** For each cell of the heat map, the applied writes per second. */
   readonly writes: Float32Array;
-  /** The age of each cell's resolved ts, in ms; −1 if no capture subscribes to it. */
+  /** For each cell of the heat map, the age of its resolved ts in ms; −1 if no capture subscribes to it. */
   readonly lags: Float32Array;
 }

@@ -4,8 +4,8 @@ import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 
 /**
- * The states that a race diagram (`RaceHistory`) draws as bars, each with the event that begins it. A lease has no trace record, so a probe
- * reports it.
+ * The process states that a race diagram (`RaceHistory`) draws as bars, each with the event that begins it. A leader's lease has no trace
+ * record, so it has an event type of its own here.
  */
 export interface StateEvents {
   readonly leads: EventOf<'raft.role-changed'>;
@@ -46,7 +46,7 @@ export interface StateBarOf<State extends StateId> {
   readonly from: SimTime;
   /** When the state ended; null if it lasts until the violation. */
   readonly to: SimTime | null;
-  /** For a scan or a subscription: its capture, or its changefeed if there are several. */
+  /** For the bar of an incremental scan or a subscription: its capture, or its changefeed if there are several. */
   readonly subscriber?: string;
 }
 
@@ -58,7 +58,7 @@ export interface HistoryMessage extends SentMessage {
   readonly types: readonly string[];
 }
 
-/** Two bars, by index, whose states must not hold at the same time. */
+/** Two bars of a race diagram, by index, whose states overlap in time although they must not. */
 export interface Overlap {
   readonly bars: readonly [number, number];
   readonly from: SimTime;
@@ -67,16 +67,16 @@ export interface Overlap {
 
 export type MarkEvent = CardEvent | EventOf<'client.failed'>;
 
-/** One difference that the rule makes from its step on. Bars and cards are referred to by index. */
+/** One way in which a race diagram changes if the disabled protocol rule is switched on. Bars and event cards are referred to by index. */
 export type RuleDifference =
-  /** An event that happens only with the rule: one from `Fork.instead`, or a different answer to the affected request. */
+  /** An event that happens only with the protocol rule on: one from `Fork.instead`, or a different answer to the affected request. */
   | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: MarkEvent }
   | { readonly is: 'no-event'; readonly card: number }
   | { readonly is: 'no-answer'; readonly card: number }
   | { readonly is: 'end'; readonly bar: number; readonly at: SimTime }
   | { readonly is: 'no-bar'; readonly bar: number };
 
-/** The diagram of a race: states and messages of processes, over the period of a fork's cards. */
+/** The diagram of a race: the states and messages of processes, over the period that the explanation of a violation covers. */
 export interface RaceHistory {
   readonly lanes: readonly ProcessId[];
   readonly bars: readonly StateBar[];

@@ -16,15 +16,18 @@ export interface ImportedCounts {
   readonly outage: { readonly since: SimTime; readonly until: SimTime | null; readonly peak: number } | null;
   /** Offline and Tombstone stores, with the replicas that each had when it began to leave. */
   readonly leaving: readonly { readonly id: StoreId; readonly had: number }[];
-  /** The number of finished steps of the rehearsed change: replicas moved or removed, or stores restarted. */
+  /** The number of finished steps of the planned cluster change: replicas moved or removed, or stores restarted. */
   readonly done: number;
-  /** When `done` last changed. */
+  /** When the latest step of the planned cluster change finished. */
   readonly doneAt: SimTime;
-  /** Why PD cannot continue the rehearsed change; null while it can. */
+  /** Why PD cannot continue the planned cluster change; null while it can. */
   readonly obstacle: PdIdleReason | null;
 }
 
-/** The counts of stopped Regions and finished steps in an imported cluster, valid from `at` until the next point. */
+/**
+ * A chart point for an imported cluster: the number of unavailable Regions and of finished steps of the planned change, valid from `at`
+ * until the next point.
+ */
 export interface CountPoint {
   readonly at: SimTime;
   readonly stopped: number;

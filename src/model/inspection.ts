@@ -25,9 +25,9 @@ export interface InspectionFact<Text = Phrase> {
   readonly group: Text;
   readonly name: Text;
   readonly value: Text;
-  /** The untranslated statement of the value, if the value is a reason or a PD operator. */
+  /** The fact's value as an untranslated message, if it is a reason or a PD operator. */
   readonly says?: Statement;
-  /** The glossary term that explains `name`; '' if it needs none. */
+  /** The glossary term that explains the name of this inspector fact; '' if it needs none. */
   readonly term: string;
 }
 
@@ -40,7 +40,7 @@ export interface LogMatrix {
 export interface LogMatrixRow {
   readonly store: StoreId;
   readonly leader: boolean;
-  /** Term per column, 0 where the peer has no entry (compacted or not yet there). */
+  /** The term of the peer's log entry in each column; 0 where it has no entry (compacted or not yet there). */
   readonly terms: readonly number[];
   readonly commit: number;
   readonly applied: number;

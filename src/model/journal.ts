@@ -5,7 +5,7 @@ import type { Ts } from './ts.ts';
 import type { ReaderHistory } from './read-rows.ts';
 import type { FigureValues } from './figure-table.ts';
 
-/** The latency above which a write within one city counts as having waited for something. */
+/** The latency above which a write within one city counts as delayed. */
 export const WAIT_THRESHOLD_US = 50_000;
 
 /** One write of a client, from its request to its answer. A transaction counts as one write. */
@@ -55,7 +55,10 @@ export interface Checkpoint {
   readonly ts: Ts;
   /** The checkpoint's age when it was published. */
   readonly ageUs: number;
-  /** The recent time from one checkpoint to the next; 0 for the first. Only programs that use the package read it. */
+  /**
+   * The usual time between checkpoints: the shorter of the last two intervals, or 0 if the checkpoint is the first or has not advanced.
+   * Only programs that use the package read it.
+   */
   readonly periodUs: number;
 }
 
@@ -74,17 +77,20 @@ export interface ReplicatedRow {
 /** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
 export interface JournalWindow {
   readonly to: SimTime;
-  /** The latency above which a write counts as having waited: `WAIT_THRESHOLD_US` plus this run's network distances. */
+  /** The latency above which a write counts as delayed: by default `WAIT_THRESHOLD_US` plus an allowance for this run's network distances. */
   readonly waitsUs: number;
-  /** The writes, in request order. For a busy run this is a sample, which favours writes that waited. */
+  /** The writes, in request order. For a busy run this is a sample, which favours delayed writes. */
   readonly writes: readonly WriteRow[];
-  /** True if the sample also omits some writes that waited. */
+  /** True if the list of writes is so thinned out that it omits even some delayed writes. */
   readonly isSample: boolean;
-  /** Writes that were requested before this moment are no longer kept. */
+  /** The time before which the run's writes are no longer kept. */
   readonly keptFrom: SimTime;
   /** The median write latency and the failed writes in the range that the chart shows. */
   readonly figures: Pick<FigureValues, 'writeP50Ms' | 'failedWrites'>;
-  /** The slowest write that ended in each quarter of a second, sampled or not, plus the writes just before and after an isolated peak. */
+  /**
+   * The chart's line of slowest writes: the slowest that ended in each 250 ms (less when zoomed in), plus the writes just before and after
+   * an isolated peak.
+   */
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];
   /** Outages and spikes of lag, with their causes. */
@@ -92,7 +98,7 @@ export interface JournalWindow {
   readonly copies: readonly ReplicatedRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];
-  /** The history of each reader; absent in a scenario without readers. */
+  /** The history of each `reads` workload; absent in a scenario without one. */
   readonly readers?: readonly ReaderHistory[];
 }
 

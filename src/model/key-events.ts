@@ -1,6 +1,9 @@
 import type { TraceKind } from './trace.ts';
 
-/** The rare trace events that change the course of a run. Code that narrates a run requests all of them from its start. */
+/**
+ * The rare trace events that change the course of a run, such as crashes and elections. Code that describes a run requests all of them from
+ * its start.
+ */
 export const KEY_EVENT_KINDS: readonly TraceKind[] = [
   'check.violated',
   'command.applied',

@@ -9,7 +9,7 @@ export type LayoutLoad = (typeof LAYOUT_LOADS)[number];
 
 export const LAYOUTS_MAX = 4;
 
-/** A layout's run is healthy until `FAILS_AT`, and is then watched until `WATCHED_UNTIL`, when an operator would act. */
+/** When the failure happens in a test run of a deployment layout. The run is then watched until `WATCHED_UNTIL`, when an operator would act. */
 export const FAILS_AT = 10 * US_PER_S;
 export const WATCHED_UNTIL = 70 * US_PER_S;
 
@@ -80,13 +80,13 @@ export interface HealthyRun {
   readonly crossCityBytesPerWrite: number | null;
 }
 
-/** The median latencies of a leader read and of a stale read in one city; null for a reader that got no answer. */
+/** The median latencies of a leader read and of a stale read in one city; null if no such read was answered. */
 export interface CityReads {
   readonly leaderMs: number | null;
   readonly staleMs: number | null;
 }
 
-/** The result of running a layout with two readers in each city. */
+/** The result of running a deployment layout with two read clients in each city: one for leader reads and one for stale reads. */
 export interface ReadsRun {
   readonly is: 'reads';
   readonly violated: readonly string[];

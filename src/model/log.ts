@@ -9,7 +9,7 @@ export interface LogLine {
 export interface LogWindow {
   /** The log lines, oldest first. */
   readonly lines: readonly LogLine[];
-  /** The number of retained records that match the filter, whether or not they are important. */
+  /** The number of retained trace records that match the log's filter, including those too minor to be listed. */
   readonly matched: number;
   /** True if older records have been discarded, so the search did not cover the whole run. */
   readonly isPartial: boolean;
@@ -19,8 +19,8 @@ export interface LogWindow {
 const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
 
 /**
- * Names the processes in a text as the stage does: `store 3`, `capture A`, and `capture A #2` after a restart. Quoted text is left alone,
- * since it may be a key or value that a visitor typed.
+ * Names the processes in a text as the page's cluster drawing does: `store 3`, `capture A`, and `capture A #2` after a restart. Quoted text
+ * is left alone, since it may be a key or value that a user typed.
  */
 export function withDisplayNames(words: string): string {
   return words

@@ -19,7 +19,7 @@ export interface Outcome {
   readonly atMs: number;
   readonly safety: Safety;
   readonly service: Service;
-  /** The outcome of the reads; absent without a `reads` workload. */
+  /** The outcome of the `reads` workloads; absent without one. */
   readonly reads?: ReadsOutcome;
   readonly delivery: readonly Delivery[];
   /** Acknowledged writes and changes that are missing for good, upstream or in any target. */
@@ -27,17 +27,20 @@ export interface Outcome {
   /** Data that is wrong or lost because of an action that the user chose. */
   readonly damage: readonly CaveatStatement[];
   readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
-  /** Commands that were accepted and have not taken effect. They do not change the result. */
+  /** Commands that were accepted but have not taken effect. They do not change the run's overall `result`. */
   readonly notCarriedOut: readonly NotCarriedOut[];
-  /** Commands of the document that were carried out, although a new action like them would be refused. */
+  /** Commands of a saved scenario that were carried out, although they would be refused if a user gave them now. */
   readonly discouraged: readonly { readonly says: ActionStatement; readonly why: RefusalStatement }[];
-  /** True if no command is left, no request or write is pending, and every changefeed and view has passed the last write. */
+  /**
+   * True if no command is left, no request is pending, and every changefeed and view has passed the last write. After a disaster, only the
+   * commands and the recovery must be over.
+   */
   readonly atRest: boolean;
 }
 
 /**
- * Whether a guarantee is broken, even if a command has forfeited it. Rows that a second changefeed overwrote do not count: their
- * damage already names the writer.
+ * True if a check found a guarantee broken, even one that a command such as a lying disk gave up. Rows that a second changefeed overwrote
+ * do not count: their damage entry already names the writer.
  */
 export function hasFindings({ safety, damage }: Outcome): boolean {
   const isFinding = ([name, check]: CaveatStatement) =>
@@ -50,7 +53,10 @@ export interface NotCarriedOut {
   readonly command: number | null;
   readonly atMs: number;
   readonly says: ActionStatement;
-  /** A command is listed as `waiting` as soon as something on its path has stopped, otherwise after 2 s, and at the end of the run. */
+  /**
+   * Whether a command that has not taken effect is `waiting` or has `failed`. It is listed as waiting as soon as something that it needs
+   * has stopped, otherwise after 2 s, and at the end of the run.
+   */
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
   /** Why the command is late; null while it is on time. After it has failed: what stopped it, if that persists, otherwise null. */
@@ -68,7 +74,7 @@ export interface Safety {
   /** The number of checks that have made at least one evaluation. */
   readonly judged: number;
   readonly violated: readonly string[];
-  /** The violated checks that a client, or the reader of a target, can see. */
+  /** The violated checks that a client, or a consumer of a changefeed's target, can notice. */
   readonly noticed: readonly string[];
 }
 
@@ -88,11 +94,11 @@ export interface Service {
   readonly oldestWaitingMs: number | null;
   /** Write latency. A pending write counts with its age, and a failed one counts only if it had waited. */
   readonly latency: Quantiles | null;
-  /** The number of writes that took longer than network distance explains, but were answered without a gap in service. */
+  /** The number of writes that took longer than network distance explains, but were answered without an outage. */
   readonly slow: number;
-  /** The total time without write service: the length of the union of all gaps. */
+  /** The total time in which some keys had no write service. Overlapping outages count once. */
   readonly withoutServiceMs: number;
-  /** The open gaps in service and the newest closed ones, ordered by start time. */
+  /** The write outages in progress and the newest ended ones, ordered by start time. */
   readonly gaps: readonly Gap[];
   /**
    * Why writes wait now. `regions` share the cause, and is empty if all keys are affected. With `refused` the writes fail instead of
@@ -103,15 +109,15 @@ export interface Service {
     readonly cause: Cause;
     readonly refused?: true;
   }[];
-  /** True if a gap in service has been open for longer than an election timeout. */
+  /** True if a write outage has been in progress for longer than an election timeout. */
   readonly stalled: boolean;
   /** Acknowledged writes that a disaster or an unsafe recovery has lost. */
   readonly lost: number;
   /** The threads of all workloads. */
   readonly threads: number;
   /**
-   * Threads that have waited longer than an election timeout for a read, or for the rest of a committed transaction. Such a thread offers
-   * no writes, so the write counts cannot show it.
+   * The number of client threads that have waited longer than an election timeout for a read, or for the rest of a committed transaction.
+   * Such a thread sends no writes, so the write counts cannot show it.
    */
   readonly blockedThreads: number;
   /** The number of workload reads that were given up. */
@@ -125,43 +131,46 @@ export interface ReadsOutcome {
   readonly waiting: number;
   /** The number of `waiting` reads that are older than an election timeout. */
   readonly stuck: number;
-  /** Readers with work left that have been down or paused for longer than an election timeout. */
+  /** The number of read clients with work left that have been down or paused for longer than an election timeout. */
   readonly stopped: number;
-  /** The longest gap in service of any reader, ended or not; null if there was none. */
+  /** The longest outage of any read client, ended or not; null if there was none. */
   readonly longestGap: ReadGap | null;
-  /** The readers' gaps in service that no answer has ended yet, the longest first. */
+  /** The read clients' outages that no answer has ended yet, the longest first. */
   readonly openGaps: readonly ReadGap[];
-  /** Why readers get no answer now. */
+  /** Why read clients get no answer now. */
   readonly waits: readonly { readonly reader: string; readonly cause: Cause }[];
 }
 
 /**
- * A period in which a reader had no service: from the start of a read until any answer, if longer than network distance explains, or while
- * the reader was stopped.
+ * An outage of a read client: from the start of a read until any answer, if longer than network distance explains, or while the client was
+ * down or paused.
  */
 export interface ReadGap {
-  /** The id of the reader's workload. */
+  /** The id of the `reads` workload that had the outage. */
   readonly reader: string;
   readonly fromMs: number;
   readonly lengthMs: number;
 }
 
-/** A time in which some keys had no service. */
+/** A write outage: a period in which some keys had no service. */
 export interface Gap {
   /** The affected range of user keys, half-open; '' at either end means no bound. */
   readonly startKey: string;
   readonly endKey: string;
-  /** The affected Regions; empty if the gap affects all keys, as a wait for a timestamp does. */
+  /** The Regions that the outage affects; empty if it affects all keys, as a wait for a timestamp does. */
   readonly regions: readonly RegionId[];
-  /** How many real Regions each of `regions` represents. Only for an imported cluster that was sampled. */
+  /**
+   * How many real Regions each of `regions` represents. Present only if the scenario was imported from a real cluster by sampling its
+   * Regions.
+   */
   readonly standsFor?: readonly number[];
   /** The zone of the clients that had no service; null for all clients. */
   readonly zone: ZoneId | null;
   readonly fromMs: number;
-  /** When the gap ended; null while it lasts. */
+  /** When the outage ended; null while it lasts. */
   readonly untilMs: number | null;
   readonly cause: GapCause;
-  /** The locked row, if the wait was for a row lock. Its Region served other rows meanwhile. */
+  /** The locked row, if the outage was a wait for a row lock. Its Region served other rows meanwhile. */
   readonly lockedKey?: string;
 }
 
@@ -191,8 +200,8 @@ export interface Delivery {
   readonly id: string;
   readonly kind: 'changefeed' | 'view';
   /**
-   * The state of the changefeed or view. It is `behind` if it is in error, or if something has not arrived and the lag exceeds three
-   * election timeouts plus two of its normal steps.
+   * The state of the changefeed or view. It is `behind` if it is in error, or if some change has not arrived and the lag exceeds three
+   * election timeouts plus two of its normal intervals between advances.
    */
   readonly state: 'following' | 'behind' | 'stopped' | 'failed' | 'finished' | 'removed' | 'lost';
   /** The lag: PD's time minus the checkpoint, or a view's age. Null once the changefeed or view has ended. */
@@ -266,13 +275,13 @@ export interface Effect {
   /** The metric's value: `a` without the action or in variant a, and `b` with the action or in variant b. */
   readonly a: number;
   readonly b: number;
-  /** True if the latency is the mean of only the writes that did not wait, while others did. */
+  /** True if the compared latency is the mean of only the undelayed writes, because some others were delayed. */
   readonly isUsual?: true;
 }
 
 /**
- * The metrics of a reader: its longest gap, its failed reads, the answers that it lacks compared with the other run, its mean latency, and
- * the cross-zone bytes per read.
+ * The metrics of a read client by which two runs are compared: its longest outage, its failed reads, the answers that it lacks compared
+ * with the other run, its mean latency, and the cross-zone bytes per read.
  */
 const READER_FIGURES = ['readGap', 'failedReads', 'missedReads', 'readLatency', 'readBytes'] as const;
 export type ReaderFigure = (typeof READER_FIGURES)[number];
@@ -281,13 +290,16 @@ export function isReaderEffect(effect: Effect): effect is Effect & { readonly fi
   return READER_FIGURES.some((figure) => figure === effect.figure);
 }
 
-/** True if the effect is taken from the first pair of runs alone, whatever the other pairs show. */
+/** True if this difference between two runs counts after the first pair of runs, without confirmation by further pairs. */
 export function usesFirstPairOnly({ figure }: Effect): boolean {
   return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
-/** The number of pairs of runs in which a difference must occur, always in the same direction, to count as an effect. */
+/**
+ * The number of pairs of runs, with and without a change, in which a difference must occur in the same direction to count as more than
+ * chance.
+ */
 export const PAIRS_TO_CONFIRM = 3;
 
-/** Cross-zone traffic differs if it changes by more than this share. */
+/** The relative change above which the cross-zone traffic of two runs counts as different. */
 export const TRAFFIC_CHANGE_MIN = 0.15;

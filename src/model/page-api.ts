@@ -40,9 +40,9 @@ export interface RaftideApi {
   ): Promise<Result<Moment & { readonly met: string; readonly effects?: readonly Effect[] }>>;
   /** Changes how the run is shown, for this visit only. */
   show(wanted: ShowOptions): Promise<Result<true>>;
-  /** Where the playhead is. */
+  /** Returns the simulated time that the page shows, the run's fingerprint, and whether it is playing. */
   moment(): Promise<Moment>;
-  /** The sentence on the page, as plain text. */
+  /** Returns the sentence with which the page currently describes the run, as plain text. */
   sentence(): Promise<string>;
   /**
    * For recording a video: stops the page's clock, moves it on by `ms` of the viewer's time, and resolves when that picture is drawn.
@@ -52,14 +52,17 @@ export interface RaftideApi {
   /** Undoes the last command; `redo` restores it. */
   undo(): Promise<Result<Moment>>;
   redo(): Promise<Result<Moment>>;
-  /** Returns the run's commands in order, as text. `continueRun` and the test writes that buttons add are left out. */
+  /**
+   * Returns the run's commands in order, as text. `continueRun`, and the puts that buttons add to probe a split, merge or transfer, are
+   * left out.
+   */
   commands(): Promise<readonly TimedText[]>;
   /** Changes, moves or (with null) removes the command at `index` of `commands()`. `at` is as for `seek`. */
   edit(
     index: number,
     command: { readonly at: string | number; readonly action: string } | null,
   ): Promise<Result<Moment>>;
-  /** Returns the branches of the run, which are futures that a change replaced, oldest first. */
+  /** Returns the run's branches, oldest first: the earlier continuations that a change of commands replaced. */
   branches(): Promise<readonly BranchInfo[]>;
   /** Switches to the branch at `index` of `branches()`. */
   openBranch(index: number): Promise<Result<Moment>>;
@@ -83,18 +86,18 @@ export interface RaftideApi {
 
 /** Display options for `show`. An omitted option stays unchanged. */
 export interface ShowOptions {
-  /** `instruments` opens the dock, and `story` closes it. */
+  /** The page's mode: `instruments` opens the panel of tools below the cluster drawing, and `story` closes it. */
   readonly look?: 'story' | 'instruments' | 'lesson';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
   /**
-   * What to show: a part of the stage, a board, or a tool of the dock. `spacetime` opens Messages with all messages, while `messages`
-   * prefers those of the last action.
+   * What to show: a part of the cluster drawing, a table, or one of the tools below the drawing. `spacetime` opens Messages with all
+   * messages, while `messages` prefers those of the last action.
    */
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant')
     | ('script' | 'servers' | 'heat' | 'recovery' | 'console');
-  /** Text that replaces the page's sentence, until it is set to null or another run is opened. */
+  /** Text that replaces the page's description of the run, until it is set to null or another run is opened. */
   readonly caption?: string | null;
   /** The playback speed, in simulated seconds per second. */
   readonly rate?: number;

@@ -7,7 +7,7 @@ export interface TimeRange {
   readonly to: SimTime;
 }
 
-/** The shortest range that can be selected. */
+/** The shortest time range that can be selected in the chart. */
 export const RANGE_MIN_US = 1_000;
 
 /** With fewer values than this, the 99th percentile is the maximum. */
@@ -56,7 +56,7 @@ export interface RangeFigures extends TimeRange {
 
 /** The metrics of a selected time range, and of the range before it. */
 export interface RangeTable {
-  /** The selected range, cut off at the playhead if that is inside it. */
+  /** The selected time range, cut off at the time that the page shows if that is inside it. */
   readonly selected: RangeFigures;
   /** The range before the selected one: equally long, unless cut off at time 0. Null if the selected range starts at time 0. */
   readonly before: RangeFigures | null;

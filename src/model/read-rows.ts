@@ -8,7 +8,7 @@ import type { Failure } from './words/clients.ts';
 import type { HoldReason } from './words/held.ts';
 import type { KeyRange } from './region.ts';
 
-/** The part of a frame that describes readers and safe timestamps. */
+/** The part of a frame that describes the `reads` workloads and the replicas' safe timestamps. */
 export interface ReadsRow {
   readonly readers: readonly ReaderRow[];
   /** The safe ts of each upstream replica whose store is not down. */
@@ -21,22 +21,22 @@ export interface ReaderRow extends ReadPolicy {
   readonly id: string;
   readonly process: ProcessId;
   readonly az: ZoneId;
-  /** The encoded keys of the first and the last account that the reader reads. */
+  /** The encoded keys of the first and the last account that the read client reads. */
   readonly firstKey: string;
   readonly lastKey: string;
-  /** The newest GC safe point that the reader knows; TS_ZERO before the first. */
+  /** The newest GC safe point that the read client knows; TS_ZERO before the first. */
   readonly gcSafePoint: Ts;
-  /** When the reader can make its first read, if that is still in the future. */
+  /** When the read client can make its first read, if that is still in the future. */
   readonly startsAt: SimTime | null;
-  /** Since when the reader has been waiting without any answer; null while it is not waiting. */
+  /** Since when the read client has been waiting without any answer; null while it is not waiting. */
   readonly silentSince: SimTime | null;
-  /** The reader's oldest pending read. */
+  /** The read client's oldest pending read. */
   readonly open: ReadRow | null;
   /** The newest reads that have ended, oldest first. */
   readonly ended: readonly ReadRow[];
 }
 
-/** One read. For a read of several keys, `way` is that of the key that was requested or answered last. */
+/** One read of a `reads` workload. If it has several keys, `way` says how the key that was requested or answered last was served. */
 export interface ReadRow {
   readonly at: SimTime;
   /** When the read got its timestamp. */
@@ -67,20 +67,20 @@ export interface SafeTsRow {
   readonly ts: Ts;
   /** What holds the safe ts back, according to the stores; null while it keeps up. */
   readonly heldBy: HoldReason | null;
-  /** Why the safe ts has missed its rounds; null while it keeps up, and before its first round. */
+  /** Why the replica's safe ts has not advanced on schedule; null while it keeps up, and before its first advance. */
   readonly cause: Cause | null;
 }
 
-/** What one reader experienced between two moments. */
+/** What one read client experienced between two moments. */
 export interface ReaderHistory {
   readonly id: string;
-  /** The reads that have ended; only a sample for a busy reader. */
+  /** The reads that have ended; only a sample for a busy read client. */
   readonly reads: readonly ReadRow[];
-  /** Long periods in which the reader got no answer and that have ended, accurate to a tenth of a second. */
+  /** Long periods in which the read client got no answer and that have ended, accurate to a tenth of a second. */
   readonly silences: readonly { readonly from: SimTime; readonly to: SimTime }[];
-  /** The age of the oldest safe ts in the reader's zone, among the Regions that it reads; NaN if one has none. */
+  /** Over time, the age of the oldest safe ts in the read client's zone, among the Regions that it reads; NaN if a replica has no safe ts. */
   readonly safeAges: readonly LagPoint[];
-  /** The reader's rates over the last two seconds; null until there are two samples. */
+  /** The read client's throughput, cross-zone traffic and cost over the last two seconds; null until there are two samples. */
   readonly rates: {
     readonly answeredPerS: number;
     readonly crossAzBytesPerS: number;
@@ -88,7 +88,7 @@ export interface ReaderHistory {
   } | null;
 }
 
-/** A reader without an answer for longer than this is shown as silent. `waitsUs` allows for the run's distances. */
+/** Returns the time without an answer after which a read client is shown as getting none. `waitsUs` allows for the run's network distances. */
 export function silentAfterUs(waitsUs: number): number {
   return Math.max(250_000, waitsUs);
 }

@@ -14,7 +14,7 @@ export const REPLICA_READS = [
   'learner',
 ] as const;
 
-/** How a reader reads. `setReads` changes it. */
+/** How a read client chooses its replica and timestamp. The action `setReads` changes this. */
 export interface ReadPolicy {
   /** Which replicas the reader reads from (TiDB: `tidb_replica_read`). */
   readonly replicaRead: (typeof REPLICA_READS)[number];
@@ -40,10 +40,13 @@ export interface ReaderReport {
   /** All reads that were begun: `answered + failed + waiting`. */
   readonly issued: number;
   readonly answered: number;
-  /** The number of reads that were given up, or lost in a crash of the reader. */
+  /** The number of reads that were given up, or lost in a crash of the read client. */
   readonly failed: number;
   readonly waiting: number;
-  /** The longest time from the start of a read until any read was answered, including a wait that has not ended. */
+  /**
+   * The read client's longest outage, ended or not: from the start of a read until any read was answered, or a period in which the client
+   * was down or paused.
+   */
   readonly longestGapMs: number;
   /** The latency of the answered reads, including the wait for the timestamp; null if there were none. */
   readonly latency: Quantiles | null;
@@ -53,7 +56,7 @@ export interface ReaderReport {
   readonly served: Readonly<Record<ReadMethod, number>>;
   /** The number of keys of stale reads that fell back to another kind of read. */
   readonly fallbacks: number;
-  /** The reader's cross-zone bytes: its requests, their answers, and the read index messages that followers exchanged for them. */
+  /** The read client's cross-zone bytes: its requests, their answers, and the read index messages that followers exchanged for them. */
   readonly crossAzBytes: number;
   readonly costUsd: number;
 }

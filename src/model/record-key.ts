@@ -55,7 +55,7 @@ const SYNCPOINT_TABLE = 999;
 const CHANGEFEEDS = 100_000;
 const POINTS = 1_000_000_000;
 
-/** Returns the key of the syncpoint row at `n` ms, or for 0 the key of the index of these rows. `changefeed` keeps changefeeds apart. */
+/** Returns the key of a changefeed's syncpoint row for the time `n` ms. For `n` = 0, returns the key of the index that lists those rows. */
 export function syncpointKey(changefeed: number, n: number): string {
   return recordKey(SYNCPOINT_TABLE, (changefeed % CHANGEFEEDS) * POINTS + n);
 }

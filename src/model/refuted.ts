@@ -1,6 +1,6 @@
 import type { Delivery, Outcome } from './outcome.ts';
 
-/** The checks whose violation shows that a target lacked a change below its checkpoint. */
+/** The checks whose violation shows that a changefeed's target lacked a change below its checkpoint. */
 const CHECKPOINT_CHECKS = new Set([
   'checkpoint-soundness',
   'downstream-equality',
@@ -20,7 +20,10 @@ export function isCheckpointRefuted({ safety }: Outcome, delivery: Delivery | un
   return delivery !== undefined && (delivery.wrong + delivery.lost > 0 || delivery.wrongTables !== undefined);
 }
 
-/** True if a target has every change up to its checkpoint right now. It is false while keys are `overtaken`, though that is temporary. */
+/**
+ * True if a changefeed's target has every change up to its checkpoint right now. It is also false while some keys wait for a newer version
+ * that replaced such a change (`overtaken`).
+ */
 export function isCompleteToCheckpoint(outcome: Outcome, delivery: Delivery | undefined): boolean {
   return delivery?.overtaken === undefined && !isCheckpointRefuted(outcome, delivery);
 }

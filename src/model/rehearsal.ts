@@ -12,9 +12,12 @@ export interface RehearsalSpec {
   readonly leastS: number;
 }
 
-/** The progress of a rehearsed cluster change. A simulated Region counts for all the real Regions that it represents. */
+/** The progress of a planned change to a real cluster, as simulated. A simulated Region counts for all the real Regions that it represents. */
 export interface RehearsalProgress {
-  /** The state of the rehearsal. `stalled`: PD has work left, but has made no progress for a long time. The run ends at `done`. */
+  /**
+   * The state of the simulated cluster change. `stalled`: PD has work left, but has made no progress for a long time. The run ends at
+   * `done`.
+   */
   readonly state: 'moving' | 'stalled' | 'done';
   readonly moved: number;
   readonly dropped: number;

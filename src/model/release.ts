@@ -1,10 +1,10 @@
 /** The version of Raftide, as in package.json. The guide for contributors says how to make a release. */
 export const VERSION = '0.8.0';
 
-/** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
+/** The digest of the recorded runs of the built-in scenarios. `engine/golden/release.test.ts` prints the new one when they change. */
 export const GOLDEN_DIGEST = 'f671a502';
 
-/** Each released version with the digest that it had. Links rely on these, so an entry never changes. */
+/** Each released version with the digest of its recorded runs (`GOLDEN_DIGEST`). Links rely on these, so an entry never changes. */
 export const RELEASED: Readonly<Record<string, string>> = {
   '0.2.0': '85d71219',
   '0.3.0': '0bad1cf8',

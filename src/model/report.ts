@@ -15,7 +15,7 @@ export interface Report {
   readonly v: 1;
   readonly scenario: string;
   readonly seed: number;
-  /** The timers that the run used. The report's durations hold only for these. */
+  /** Whether the run used production or fast timers. The report's durations hold only for those timers. */
   readonly timers: TimersReport;
   readonly simMs: number;
   readonly events: number;
@@ -43,7 +43,7 @@ export interface Report {
   };
   readonly latency: {
     readonly write: Quantiles | null;
-    /** Read latency: of gets, of transactions' reads from their start ts on, and of readers' reads including the wait for a timestamp. */
+    /** Read latency: of gets, of transactions' reads from their start ts on, and of `reads` workloads including the wait for a timestamp. */
     readonly read: Quantiles | null;
     /** The time of upstream writes from arrival at the storage layer to proposal: key guard, timestamps, encoding and waiting. */
     readonly prePropose: Quantiles | null;
@@ -89,7 +89,10 @@ export interface Report {
   };
   /** What a disaster cost; null without one. */
   readonly recovery: RecoveryReport | null;
-  /** The progress of a rehearsed plan; null in any other run. `realS` is the time until its last step, on the real cluster's clock. */
+  /**
+   * The progress of the change to a real cluster that the run rehearses; null in any other run. `realS` is the time until its last step, on
+   * the real cluster's clock.
+   */
   readonly rehearsal:
     | (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec })
     | null;
@@ -159,9 +162,12 @@ export interface ReplicationReport {
    * `snapshot` and `snapshot-refused`.
    */
   readonly agents: Readonly<Record<string, number>>;
-  /** The number of messages within stores that told peers about zones, if each peer keeps its own zone table. */
+  /**
+   * The number of messages within stores that told peers which zone each store is in. They are needed if each peer keeps its own table of
+   * zones.
+   */
   readonly zoneNews: number;
-  /** The number of store-to-zone entries that are kept, summed over every copy of the zone table. */
+  /** The number of store-to-zone entries that are kept, summed over all stores' or peers' tables of zones. */
   readonly zonesKept: number;
   /** The time from a leader's append until a replica in another zone has the entry on disk. */
   readonly targetLag: Quantiles | null;
@@ -186,7 +192,7 @@ export interface CheckReport {
   readonly first: { readonly atMs: number; readonly words: string } | null;
 }
 
-/** The caveats of a report, one line each. */
+/** Formats a report's damage, and what the checks could not judge, as one line each. */
 export function caveatLines({ damage, notJudged }: Pick<Report, 'damage' | 'notJudged'>): string[] {
   return [
     ...damage.map(({ cause, words }) => `damage${cause === null ? '' : ` from "${cause}"`}: ${words}`),

@@ -9,8 +9,9 @@ export type WriteEnding = 'acked' | 'aborted' | 'failed' | 'unknown';
 export type WriteOp = 'put' | 'delete' | 'cas' | 'txn';
 
 /**
- * An event that a client reports so that its service can be measured. The trace cannot serve for that: a transaction's first record follows
- * its timestamp, and one that finds nothing to write has no last record. These events are not in the trace or its fingerprint.
+ * An event that a client reports so that its write availability can be measured. The trace is not enough for that: a transaction's first
+ * record follows its timestamp, and one that finds nothing to write has no last record. These events are not in the trace or its
+ * fingerprint.
  */
 export type RequestEvent =
   | {
@@ -21,7 +22,7 @@ export type RequestEvent =
       /** The first user key of the write. */
       readonly key: string;
     }
-  /** One call of a multi-call statement was answered, so the write is being served however long it takes. */
+  /** One RPC of a statement that needs several was answered, so the write counts as being served however long it takes. */
   | { readonly is: 'write-advanced'; readonly request: number }
   /** A write ended. Only the first end after a beginning counts: a transaction is answered before its thread is free. */
   | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteEnding }

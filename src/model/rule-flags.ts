@@ -11,7 +11,7 @@ export function ruleFlags<Table extends RuleTable>(
   table: Table,
   extra: readonly string[] = [],
 ): RuleFlags<Table> {
-  // A copy has the table's shape. Adding the fields one by one would make a slower dictionary.
+  // The flags start as a copy of the table, to share its hidden class. Adding the fields one by one would make a slower dictionary.
   const flags: Record<string, unknown> = { ...table };
   for (const [name, id] of Object.entries(table))
     flags[name] = (extra.includes(id) ? extraRuleOn : ruleOn)(rules, id);
@@ -19,7 +19,10 @@ export function ruleFlags<Table extends RuleTable>(
   return flags as RuleFlags<Table>;
 }
 
-/** If the run has a switch for a rule of the table, its flag consults the switch at every read. */
+/**
+ * If the run switches one of the table's protocol rules on in mid-run, turns that rule's flag into a getter that asks the switch at every
+ * read.
+ */
 export function bindFlagsToSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
   if (live === undefined) return;
   for (const [name, id] of Object.entries(table))

@@ -8,7 +8,7 @@ import { ACCOUNTS, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
-/** The tables as they will be once all submitted jobs are done. Frozen. */
+/** The tables as they will be once all submitted DDL jobs are done. Frozen. */
 export interface Schema {
   readonly version: number;
   readonly tables: readonly Table[];

@@ -19,7 +19,7 @@ export type SeriesId =
 /** The id of the chart series for a materialized view's age: `age:cluster/view`. */
 export type AgeId = `age:${string}`;
 export type LineId = SeriesId | AgeId;
-/** The id of the chart series for a reader's latency, or its time without an answer: `read:ID`. */
+/** The id of the chart series for a read client's latency, or its time without an answer: `read:ID`. */
 export type ReadId = `read:${string}`;
 
 /** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
@@ -29,7 +29,7 @@ export interface SeriesWindow {
   readonly t: Float64Array;
   /** The values of each series: milliseconds (lags and latencies), operations per second, or bytes per write in the last second. */
   readonly values: Readonly<Record<LineId | ReadId, Float64Array>>;
-  /** An imported cluster's counts over the whole run, whatever the window. */
+  /** An imported cluster's counts of unavailable Regions and finished steps, over the whole run whatever the chart's window. */
   readonly census?: readonly CountPoint[];
   /** The commands and faults to mark on the chart's time axis. */
   readonly marks: readonly MarkRow[];
@@ -38,10 +38,10 @@ export interface SeriesWindow {
 export interface MarkRow {
   readonly at: SimTime;
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
-  /** The mark's text: plain text from the document for a caption, otherwise a statement. */
+  /** The text of a mark on the chart's time axis: plain text for a caption, otherwise a translatable message. */
   readonly says: string | MarkStatement;
   /** The index in the document of the command that caused the mark; null if none did. */
   readonly command: number | null;
-  /** The id of a caption. */
+  /** The id of the caption, if this mark on the time axis is one. */
   readonly beat?: string;
 }

@@ -42,7 +42,7 @@ const READ: Readonly<Record<SinkKind, string>> = {
 
 const CONCURRENCY_HINT = 'the concurrency of a tikv sink is set by config.ticdc.sinkWorkers';
 
-/** The URI with one parameter set. Fails for a parameter that would have no effect. */
+/** Returns a sink URI with one parameter set. Fails for a parameter that Raftide does not model for that kind of sink. */
 export function withSinkParameter(uri: string, name: string, value: string): Result<string> {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return spec;
@@ -63,7 +63,7 @@ export function withSinkParameter(uri: string, name: string, value: string): Res
   return refusal === null ? ok(changed) : fail(refusal);
 }
 
-/** Names the parameters that have no effect here, whether real or misspelt; null if there are none. */
+/** Names the parameters of a sink URI that have no effect in Raftide, whether real or misspelt; null if there are none. */
 export function ignoredParameters(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;

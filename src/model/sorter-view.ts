@@ -7,7 +7,7 @@ import type { HoldReason } from './words/held.ts';
 /** The state of one span's sorter inside its capture. The page requests it only while it is shown, so it is not part of a frame. */
 export interface SorterView {
   readonly at: SimTime;
-  /** The user key by which the span was chosen. It also finds the capture that takes over from a dead one. */
+  /** The user key that selects the span whose sorter is shown. It also finds the capture that takes over from a dead one. */
   readonly key: string;
   /** The capture that has the span; null while no running capture does. */
   readonly process: ProcessId | null;
@@ -44,7 +44,7 @@ export interface SorterRow {
 
 export interface SentCommit {
   readonly ts: Ts;
-  /** The first of the commit's `count` rows. A row with null `text` was not released with the others. */
+  /** The first few of the released commit's `count` rows. A row with null `text` was not released with the others. */
   readonly rows: readonly { readonly key: string; readonly text: string | null }[];
   readonly count: number;
 }

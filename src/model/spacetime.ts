@@ -53,7 +53,7 @@ export interface SpaceTimeMessage {
   readonly dropped: boolean;
   /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
-  /** What the message carries. Present only on request, which only the page makes. */
+  /** What the message carries. Present only if the caller asked for contents, as the page does. */
   readonly content?: MessageContent;
 }
 

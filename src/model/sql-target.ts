@@ -29,7 +29,7 @@ export interface SqlTarget {
   readonly writeTimeoutUs: number;
 }
 
-/** The longest timeout: longer than any run, and small enough to be added to a simulated time. */
+/** The longest write timeout of an SQL sink: longer than any run, and small enough to be added to a simulated time. */
 const TIMEOUT_MAX_US = 1_000_000_000_000;
 
 /** Builds an SQL sink from its URI's parts. `taken` matches the names of Raftide's own servers, which the host must not use. */

@@ -2,7 +2,7 @@ import type { CommitScope, ViewName } from './streaming/spec.ts';
 import type { SimTime } from './time.ts';
 import type { FigureValues } from './figure-table.ts';
 
-/** The measurements of a time range of a run, as printed in a story's ending and in a design's table. */
+/** The measurements of a time range of a run, as the page prints them when a scenario ends and when it compares a design with its baseline. */
 export interface Summary {
   readonly from: SimTime;
   readonly to: SimTime;
@@ -13,7 +13,7 @@ export interface Summary {
   readonly streams: readonly StreamSummary[];
   /** The alert rules that fired for the first time in the range, in the order in which they fired. */
   readonly alerts: readonly { readonly alert: string; readonly at: SimTime }[];
-  /** Each reader's median latency. Unlike the other fields of the summary, it covers the whole run so far. */
+  /** Each read client's median latency. Unlike the other fields of the summary, it covers the whole run so far. */
   readonly readers: readonly { readonly id: string; readonly medianUs: number }[];
 }
 
@@ -35,7 +35,7 @@ export interface StreamSummary {
   }[];
   /** The views that were restarted, each listed once. */
   readonly restarted: readonly ViewName[];
-  /** The number of views that the first failure restarted. */
+  /** The number of views that were restarted within a second of the first failure. */
   readonly restartedFirst: number;
   readonly figures: FigureValues;
 }

@@ -18,7 +18,7 @@ export const NO_REPLICATION: ReplicationReport = {
   costUsd: 0,
 };
 
-/** The outcome of a run in which all went well, with the given parts replaced. */
+/** Returns, for tests, the outcome of a run in which all went well, with the given parts replaced. */
 export function outcomeWith(
   parts: Partial<Omit<Outcome, 'service'>> = {},
   service: Partial<Outcome['service']> = {},

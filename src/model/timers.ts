@@ -1,6 +1,6 @@
 import { countWithNoun } from './words/amounts.ts';
 
-/** The two sets of values in `settings/`: the timers of the real systems, and the faster ones of the stories. */
+/** The two sets of values in `settings/`: the timers of the real systems, and faster ones that make a run short enough to watch. */
 export type Timers = 'real' | 'watchable';
 
 /** The names of the two sets of timers in flags, reports and the package. */
@@ -9,10 +9,13 @@ export type TimersName = (typeof TIMERS_NAMES)[number];
 
 export const TIMERS_BY_NAME: Readonly<Record<TimersName, Timers>> = { production: 'real', fast: 'watchable' };
 
-/** Most fast timers are this many times as fast as the real ones. A script's times are scaled by the same factor. */
+/**
+ * Most fast timers are this many times as fast as the production ones. Switching between the two sets scales the times of commands by the
+ * same factor.
+ */
 export const TIMERS_FACTOR = 10;
 
-/** The timers that the durations of a report were measured on. */
+/** Which timers, production or fast, the durations of a report were measured on. */
 export interface TimersReport {
   readonly name: TimersName;
   /** The number of timer settings that the scenario overrides. */

@@ -4,9 +4,9 @@ import type { OutcomeStatement } from './words/outcome.ts';
 import type { PointNote } from './words/point.ts';
 
 /**
- * The metrics that a trade-off chart plots. Each point is one seed, so two values count as different only if they differ by more than
- * `share` of the greater and by more than `least`. `grows` means that a longer run could only raise the metric, so an unfinished run gives
- * a lower bound.
+ * The metrics that a trade-off chart plots against a setting. Each point is one seed, so two values count as different only if they differ
+ * by more than `share` of the greater and by more than `least`. `grows` means that a longer run could only raise the metric, so an
+ * unfinished run gives a lower bound.
  */
 export const PLOTTED_FIGURES = {
   opsPerS: { share: 0.1, least: 1, grows: false },
@@ -15,7 +15,7 @@ export const PLOTTED_FIGURES = {
   // The tolerance is wide because an election timeout is drawn from one to two times its setting.
   withoutServiceMs: { share: 0.5, least: 100, grows: true },
   medianLagMs: { share: 0.1, least: 150, grows: false },
-  // Random backoffs change a long lag by a fifth.
+  // The tolerance is a fifth, because random backoffs change a long lag by that much.
   worstLagMs: { share: 0.2, least: 500, grows: true },
   sessionsLost: { share: 0, least: 0, grows: true },
   medianAtRiskMs: { share: 0.1, least: 150, grows: false },
@@ -51,7 +51,7 @@ export interface PointResult {
   readonly fingerprint: string | null;
 }
 
-/** The result of a run, or one for each of its streaming clusters. */
+/** The result of one run of a trade-off chart, or one result for each of the run's streaming clusters. */
 export type PointResults = readonly PointResult[];
 
 export function buildPointFigures(valueOf: (id: PlottedId) => number | null): PointFigures {
@@ -79,7 +79,7 @@ export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
   return status === 'unfinished' && PLOTTED_FIGURES[id].grows;
 }
 
-/** Returns the metrics that show how long an unfinished point has waited, except those that are `shown` anyway. */
+/** Returns the metrics that are lower bounds because a chart point's run did not finish, except those that are zero or `shown` anyway. */
 export function hiddenLowerBounds(
   { status, figures }: Omit<PointResult, 'why'>,
   shown: FigurePair,
@@ -96,8 +96,8 @@ interface FigureRange {
 }
 
 /**
- * Why a trade-off curve shows no effect. The range is that of the metric that changes most: among the two shown if `undecided`, otherwise
- * among all.
+ * Why a trade-off curve shows no effect of its setting. The range is that of the metric that changes most: among the two shown if
+ * `undecided`, otherwise among those that change beyond chance.
  */
 export type FlatCurveReason =
   | { readonly is: 'unmeasured' | 'identical' }

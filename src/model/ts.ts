@@ -50,7 +50,7 @@ export function formatTs(ts: Ts): string {
   return `${ms} ms · ${logicalOf(ts)}`;
 }
 
-/** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the stage has no room for the unit. */
+/** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the cluster drawing has no room for the unit. */
 export function withShortTs(text: string): string {
   return text.replaceAll(/\b(\d{1,3}(?: \d{3})*) ms(?= · \d)/g, (_, ms: string) =>
     ms.replaceAll(' ', '\u2009'),

@@ -58,8 +58,8 @@ export class TxnTimelineReader {
   private last: TraceRecord | undefined;
 
   /**
-   * Returns the newest named transactions, those that held the resolved ts back for long, and the one whose id is `followed`; oldest first.
-   * `records` are those of `TXN_TIMELINE_FILTER` up to `now`.
+   * Returns the timelines of the newest transactions begun with `txnBegin`, of the newest that held the resolved ts back for long, and of
+   * the one whose id is `followed`; oldest first. `records` are those of `TXN_TIMELINE_FILTER` up to `now`.
    */
   upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnTimeline[] {
     const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
@@ -165,7 +165,7 @@ class Reader {
 
   private onBegun(at: SimTime, event: EventOf<'txn.begun'>): void {
     const { client, request, startTs, says, mode = 'optimistic' } = event;
-    // Skips the transactions of captures and readers.
+    // Skips the transactions of captures and of `reads` workloads.
     if (!client.startsWith('client-')) return;
     const before = this.byRequest.get(request);
     const draft = before?.life.startTs === TS_ZERO ? before : this.add(at, client, request, null);
@@ -255,7 +255,7 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
     return;
   }
   if (event.kind === 'txn.waits') {
-    // A waiter asks again after each timeout.
+    // A transaction that waits for a lock asks again after each timeout, which continues the same wait.
     if (life.waits.at(-1)?.to === null) changeWait(draft, { key: event.key, holderTs: event.holderTs });
     else
       life.waits = [
@@ -304,7 +304,7 @@ function endStep({ life }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep
   if (to > from) life.steps = [...life.steps, { is, from, to, ...(locked && { locked }) }];
 }
 
-/** Changes the wait that has not ended, if there is one. */
+/** Updates a transaction's lock wait that has not ended, if there is one. */
 function changeWait(draft: Draft | undefined, change: Partial<TxnTimeline['waits'][number]>): void {
   if (draft === undefined) return;
   draft.life.waits = draft.life.waits.map((wait) => (wait.to === null ? { ...wait, ...change } : wait));

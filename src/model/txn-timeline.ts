@@ -6,7 +6,7 @@ import type { Failure, TxnPurpose } from './words/clients.ts';
 
 /** The timeline of one upstream transaction, from its start ts to the sink, as read from the trace. */
 export interface TxnTimeline {
-  /** The name of a named transaction; null for a workload's transaction. */
+  /** The name that a user gave the transaction in `txnBegin`; null for a workload's transaction. */
   readonly name: string | null;
   /** The transaction's start ts; TS_ZERO until PD has answered. */
   readonly startTs: Ts;
@@ -16,7 +16,7 @@ export interface TxnTimeline {
   readonly from: SimTime;
   /** The transaction's finished steps. Each begins when the previous one ends. */
   readonly steps: readonly TxnStep[];
-  /** The statements of a named transaction after its BEGIN. */
+  /** The statements after BEGIN of a transaction that a user began with `txnBegin`. */
   readonly statements: readonly { readonly at: SimTime; readonly is: 'update' | 'commit' | 'rollback' }[];
   /** The number of rows that the transaction has locked or written. */
   readonly rows: number;
@@ -65,7 +65,7 @@ export interface TxnStep {
   readonly is: TxnStepKind;
   readonly from: SimTime;
   readonly to: SimTime;
-  /** What a lock step has locked. */
+  /** The keys that this step of a transaction has locked: the first, their number, and where the locks are kept. */
   readonly locked?: { readonly key: string; readonly count: number; readonly kept: 'memory' | 'log' };
 }
 

@@ -7,7 +7,10 @@ import type { Failure, TxnPurpose } from './words/clients.ts';
 export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
 export type TxnMode = (typeof TXN_MODES)[number];
 
-/** How a new TiDB runs a transaction. Workloads default to none of these, since saved documents leave their defaults out. */
+/**
+ * How a newly installed TiDB runs a transaction. Workloads cannot default to these values, since saved scenarios omit the existing
+ * defaults.
+ */
 export const TIDB_DEFAULTS = { mode: 'pessimistic', asyncCommit: true, onePc: true } as const;
 
 export type CommitProtocol = 'onePc' | 'async' | 'twoPc';
@@ -28,7 +31,7 @@ export function abortReasonOf(error: Failure): AbortReason | null {
   return (error[0] === 'failure.error' ? ABORT_REASONS.get(error[1]) : undefined) ?? 'other';
 }
 
-/** Transaction statistics. They count each attempt, of a workload or a named transaction, that wrote something or tried to. */
+/** Transaction statistics. They count each attempt that wrote something or tried to, whether by a workload or begun with `txnBegin`. */
 export interface TransactionsReport {
   readonly committed: Readonly<Record<CommitProtocol, number>>;
   readonly aborted: Readonly<Record<AbortReason, number>>;
@@ -55,7 +58,7 @@ export interface NamedTxnReport {
 export interface OpenTxn {
   readonly client: ProcessId;
   readonly request: number;
-  /** The name of a named transaction; null for a workload's transaction. */
+  /** The name that a user gave the transaction in `txnBegin`; null for a workload's transaction. */
   readonly name: string | null;
   readonly startTs: Ts;
   readonly since: SimTime;
@@ -107,7 +110,7 @@ export interface LockWaitRow {
 export interface TransactionsRow {
   readonly open: readonly OpenTxn[];
   readonly locks: readonly LockRow[];
-  /** Requests that wait at a store, and clients that have run into a lock. */
+  /** The lock waits: requests that wait at a store, and clients that have run into a lock. */
   readonly waits: readonly LockWaitRow[];
 }
 

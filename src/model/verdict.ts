@@ -4,16 +4,16 @@ import type { SimTime } from './time.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 
 /**
- * A warning in a run's verdict: damage that the user chose, or something that was not judged. Unlike a violation, which is a guarantee that
- * the protocol broke, a caveat does not fail the run.
+ * A warning about a run: data damaged by an action that the user chose, or something that the checks could not judge. Unlike a violation,
+ * which is a guarantee that the protocol broke, it does not fail the run.
  */
 export interface Caveat {
-  /** The caveat's id, unique in a run. It stays the same while `size` changes. */
+  /** The warning's id, unique in a run. It stays the same while `size` changes. */
   readonly id: string;
   readonly kind: 'damage' | 'not-judged';
-  /** The check that the caveat concerns, if there is one. */
+  /** The invariant check that the warning concerns, if there is one. */
   readonly check: string | null;
-  /** The command that did the damage. Null if the scenario's settings did it, and for what was not judged. */
+  /** The command that damaged the data. Null if the scenario's settings did, and for a warning that something was not judged. */
   readonly cause: CausingCommand | null;
   readonly size: number;
   /** The unit of `size`. `findings` counts how often the check would have been violated. */
@@ -30,9 +30,9 @@ export interface Caveat {
   /** The first {@link KEYS_NAMED_MAX} affected keys, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;
-  /** Why something was not judged; absent means `check`. */
+  /** Why the checks could not judge part of the run; absent means `check`. */
   readonly why?: WhyNotJudged;
-  /** The changefeed whose pending work this caveat is about. The caveat counts only if the run ends with that changefeed stuck. */
+  /** The changefeed whose pending work this warning is about. The warning counts only if the run ends with that changefeed stuck. */
   readonly unfinishedBy?: ChangefeedId;
 }
 
@@ -49,12 +49,12 @@ export interface Caveat {
 export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
-/** True if the damage is to acknowledged writes themselves, not to their copies in a target. */
+/** True if the reported damage is the loss of acknowledged writes themselves, not of their copies in a changefeed's target. */
 export function isLostUpstream([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }
 
-/** The command that caused some damage. */
+/** The command, such as a lying disk or a disaster, that caused data to be wrong or lost. */
 export interface CausingCommand {
   readonly at: SimTime;
   /** The command's index in the document. */
@@ -64,7 +64,7 @@ export interface CausingCommand {
 
 export const KEYS_NAMED_MAX = 100;
 
-/** Returns the first keys in key order, as many as {@link Caveat.keys} holds. */
+/** Returns the first {@link KEYS_NAMED_MAX} of the given keys in sorted order. */
 export function firstKeysSorted(keys: Iterable<string>): readonly string[] {
   return [...keys].sort().slice(0, KEYS_NAMED_MAX);
 }

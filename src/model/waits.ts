@@ -21,7 +21,7 @@ export interface TimerRow {
    * listed under its leader's store.
    */
   readonly owner: ProcessId;
-  /** The holder of a session, the key of a lock, or the silent store's process; otherwise ''. */
+  /** What the timer belongs to: the holder of an etcd session, the key of a lock, or the process of a silent store; otherwise ''. */
   readonly of: string;
   /** The timer's Region; 0 for a session or a store. */
   readonly region: RegionId;
@@ -49,11 +49,11 @@ export interface VoterAnswer {
   readonly at: SimTime;
   /** Why the voter refused; null for a yes. */
   readonly refusal: VoterRefusalReason | null;
-  /** A store, an index or a term, depending on the refusal; otherwise 0. */
+  /** A detail of the voter's refusal: a store, a log index or a term, depending on the reason; otherwise 0. */
   readonly other: number;
   /**
-   * True once the asker has received the answer. Until then it waits for the voter's disk or is in flight, and some refusals are never
-   * sent.
+   * True once the peer that asked has received this voter's answer. Until then the answer waits for the voter's disk or is in flight, and
+   * some refusals are never sent.
    */
   readonly isCounted: boolean;
 }
@@ -68,7 +68,7 @@ export interface QuorumRoundRow {
   readonly asker: StoreId;
   /** The round's term. For a pre-vote, the term that it would begin; for a `commit`, the term of its entry. */
   readonly term: number;
-  /** The entry that a `commit` is about; otherwise 0. */
+  /** For a quorum round of the kind `commit`, the index of the log entry being committed; otherwise 0. */
   readonly index: number;
   readonly since: SimTime;
   /** When the round ended and whether it was won; null while it is open. */

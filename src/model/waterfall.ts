@@ -10,7 +10,7 @@ import type { Failure } from './words/clients.ts';
 export type WriteId = Pick<WriteRow, 'request' | 'at'>;
 
 /**
- * What a write can wait for, from the furthest from an answer to the nearest. `request` lasts until the leader proposes or the
+ * What a write can wait for, in order from the furthest from completion to the nearest. `request` lasts until the leader proposes or the
  * attempt ends, `raft` until the entry is committed, and `reply` until the client has the answer.
  */
 export const WAIT_KINDS = ['lock', 'backoff', 'pd', 'request', 'raft', 'reply'] as const;
@@ -38,7 +38,7 @@ export interface WaterfallRow {
   readonly count: number;
   readonly stores: readonly ProcessId[];
   readonly bars: readonly Bar[];
-  /** The cause that blocked this step longest. */
+  /** The cause that blocked this step of the write longest. */
   readonly obstacle: Obstacle | null;
 }
 
@@ -62,7 +62,7 @@ export interface LagId {
 export interface LagRow {
   /** The cause of this part of the lag; null for the normal lag. */
   readonly cause: Pick<Cause, 'says' | 'chain'> | null;
-  /** True if something was broken or stopped, as in `DisruptionCause`. */
+  /** True if this part of the lag was caused by something broken or stopped, rather than by a recovery step or ordinary work. */
   readonly isFailure: boolean;
   readonly bars: readonly TimeInterval[];
 }

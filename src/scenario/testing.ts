@@ -41,7 +41,7 @@ export async function linkWithPayload(json: string): Promise<string> {
   return `${RUN}${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
 }
 
-/** Returns valid links of very different runs: a story, a story with clicks, and a custom document. */
+/** Returns valid links of very different runs: a built-in scenario, one with added commands, and a custom document. */
 export async function validLinks(): Promise<readonly string[]> {
   const scenario = must(libraryDoc('first-light'), 'first-light');
   const clicked: ScenarioDoc = {

@@ -33,7 +33,7 @@ export interface ValueTypes {
   readonly number: number;
   /** µs, or a duration such as `50ms`. */
   readonly duration: number;
-  /** A time in the run, written as a duration, or one of the parameter's choices. */
+  /** A time in the run, written as a duration, or one of the keywords that the parameter lists, such as `now`. */
   readonly moment: number | string;
   /** An object store URL, such as `s3://bucket/prefix`. */
   readonly storage: string;
@@ -56,7 +56,7 @@ export interface Param<
   /** The inclusive bounds of a number or duration parameter. */
   readonly min: number;
   readonly max: number;
-  /** The names that a choice or moment parameter accepts. */
+  /** The names that a `choice` or `moment` parameter of an action accepts. */
   readonly choices: readonly Choice[];
   /** True if the parameter also accepts a TSO, in the form that sinks write. */
   readonly tso?: true;
@@ -133,11 +133,14 @@ export interface ActionDeclaration<P extends Params = Params> {
   readonly params: P;
   /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
   readonly says: (action: ActionFields<P> & { readonly do: string }) => ActionStatement;
-  /** True if the run's fingerprint hashes the action's typed text instead of `says`, which can then change freely. */
+  /**
+   * True if the run's fingerprint hashes the action as a user would type it. Its description (`says`) can then change without changing the
+   * fingerprint.
+   */
   readonly hashedAsTyped?: true;
   /** An example of the action, as a user would type it. */
   readonly example: string;
-  /** The public source code that does the same as this action to a real system. */
+  /** The public source, usually code, that does the same as this action to a real system. */
   readonly source: string;
 }
 

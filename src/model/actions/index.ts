@@ -31,7 +31,7 @@ import type { StreamActionSentences } from './streaming.ts';
 import { TXN_ACTIONS, txnActionWords } from './txn.ts';
 import type { TxnActionSentences } from './txn.ts';
 
-/** Every kind of action, in the order in which lists show them and a nemesis draws them. */
+/** Every kind of action, in the order that lists show and that the random fault injector (nemesis) draws from. */
 export const ACTION_DECLARATIONS = {
   ...REGION_ACTIONS,
   ...PD_ACTIONS,

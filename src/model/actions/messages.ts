@@ -61,7 +61,7 @@ export type MessageStatement = StatementOf<
 export type MessageActionSentences = {
   'do.drop-message': [message: MessageStatement];
   'do.delay-message': [message: MessageStatement, byUs: number];
-  /** `laterUs` is 0 if the duplicate arrives right behind the original. */
+  /** The text for duplicating a network message. `laterUs` is 0 if the duplicate arrives right behind the original. */
   'do.duplicate-message': [message: MessageStatement, laterUs: number];
   'message.number': [message: number];
   'message.on-its-way': [label: string, from: ProcessId, to: ProcessId];

@@ -8,7 +8,7 @@ import { declareAction, choiceParam, optional, param, rangeParam } from './decla
 
 const SOURCE = 'client-go: rawkv/rawkv.go';
 
-/** The limit of a scan that gives none, in keys. */
+/** The most keys that a scan returns if the user gives no limit. */
 export const SCAN_LIMIT_DEFAULT = 100;
 /** The largest scan limit that can be typed. It exceeds what the client accepts, so that the client's refusal can be seen. */
 const SCAN_MAX = 1_000_000;
@@ -101,7 +101,7 @@ export const RAW_ACTIONS = {
 };
 
 export type RawActionSentences = {
-  /** An operation on keys, as it was typed. */
+  /** Describes a RawKV operation, such as `put`, by the text that the user typed. */
   'do.typed': [text: string];
 };
 
@@ -117,7 +117,7 @@ export function typedActionStatement(given: { readonly do: string }): ActionStat
 }
 
 export function typedActionText(given: { readonly do: string }): string {
-  // A command of a document also has its time, `at`, among its fields.
+  // The action may be a scheduled command, whose time `at` is not part of its text.
   const names = Object.keys(given).filter((name) => name !== 'do' && name !== 'at');
   const text = formatFields(given, names);
   return text.length <= TYPED_CHARS_MAX ? text : `${text.slice(0, TYPED_CHARS_MAX - 1)}…`;

@@ -3,7 +3,7 @@ import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** Actions on the run itself and its load, as opposed to a server. */
+/** Actions that act on the simulation rather than on a server: continuing a run, and adding load. */
 export const RUN_ACTIONS = {
   continueRun: declareAction({
     words: 'Keep the run going past its end, under its steady load. A run without a load gets a light one.',

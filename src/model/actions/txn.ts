@@ -4,7 +4,10 @@ import type { TxnMode } from '../txn.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** Actions for the statements of a named transaction on a bank's accounts. They run in order, and an error skips the rest. */
+/**
+ * Actions for the statements of a transaction that the user begins by name, on a bank's accounts. The statements run in order, and an error
+ * skips the rest.
+ */
 
 const TXN = param('name', 'the name of the transaction');
 const SOURCE = 'client-go: txnkv/transaction/txn.go';

@@ -78,5 +78,5 @@ export type PdEvent =
    * next timestamp afterwards.
    */
   | { kind: 'ts.led'; store: StoreId; region: RegionId; term: number; maxTs: Ts; clock: Ts }
-  /** The leader may stamp writes again: its sync bit is set for this term and version. */
+  /** A Region's leader may assign timestamps to raw writes again: its sync bit is set for this term and version. */
   | { kind: 'ts.synced'; store: StoreId; region: RegionId; term: number; version: number };

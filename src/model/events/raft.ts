@@ -18,7 +18,7 @@ type TxnEntryKind =
   | 'unlock'
   | 'heart-beat'
   | 'check-txn-status';
-/** What a log entry does. A leader begins its term with an `empty` one. */
+/** The kinds of Raft log entries. A leader begins its term with an `empty` entry. */
 export type EntryKind =
   | 'empty'
   | 'write'
@@ -50,9 +50,9 @@ export type RaftEvent =
       candidateStore?: StoreId;
     }
   /**
-   * `store` decided its answer to `asker`, which is collecting a quorum. `reason` is null for a yes, and `other` is as in a frame's
-   * `Answer`. Some refusals are never sent. Not traced: the votes granted at cluster start, and unchanged answers to reads and CheckLeader.
-   * This record only explains others, and is left out of the fingerprint.
+   * `store` decided its answer to `asker`, which is collecting a quorum. `reason` is null for a yes, and `other` is as in `VoterAnswer`.
+   * Some refusals are never sent. Not traced: the votes granted at cluster start, and unchanged answers to reads and CheckLeader. This
+   * record only explains others, and is left out of the fingerprint.
    */
   | {
       kind: 'quorum.answered';

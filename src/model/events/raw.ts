@@ -83,7 +83,7 @@ export type RawEvent =
   | { kind: 'workload.finished'; client: ProcessId; workload: string; ts: Ts }
   /** The YCSB workload has loaded each record once, and starts its mix of operations. */
   | { kind: 'workload.loaded'; client: ProcessId; workload: string }
-  /** A continued run has started a finished workload again. */
+  /** A finished workload was started again, because the user continued the run past its end. */
   | { kind: 'workload.resumed'; client: ProcessId; workload: string }
   /**
    * A stamped write entered the leader's log at (index, term). `key` is the user key; `value` null is a delete.

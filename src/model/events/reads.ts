@@ -4,7 +4,7 @@ import type { Ts } from '../ts.ts';
 
 /** Trace events of reads across zones. They occur only in a run with a `reads` workload. */
 export type ReadEvent =
-  /** A reader received the value of one key. */
+  /** A client of a `reads` workload received the value of one key. */
   | {
       kind: 'read.served';
       reader: ProcessId;
@@ -13,7 +13,7 @@ export type ReadEvent =
       key: string;
       way: ReadMethod;
       readTs: Ts;
-      /** True if the reader asked for a stale read, however it was served. */
+      /** True if the client asked for a stale read, however it was served. */
       isOfPast: boolean;
     }
   /** A replica has applied `index`, and may serve stale reads up to `ts`. */

@@ -5,7 +5,7 @@ import type { ViolationStatement } from '../words/violations/index.ts';
 export type RunEvent =
   /** Workloads finished and every changefeed's checkpoint passed the TSO taken then: downstream must now be equal. */
   | { kind: 'run.drained' }
-  /** The cluster recovered, as `expectRecovery` demanded. The other possible result is `run.stuck`. */
+  /** The cluster recovered, as the action `expectRecovery` demanded. Otherwise `run.stuck` is traced. */
   | { kind: 'run.recovered' }
   | { kind: 'run.stuck'; says: ViolationStatement; region: RegionId }
   | { kind: 'check.violated'; check: string; says: ViolationStatement; region: RegionId; store: StoreId };

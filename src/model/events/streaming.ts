@@ -32,14 +32,17 @@ export type StreamEvent =
       snapshots: readonly Epoch[];
     } & OfView)
   | ({ kind: 'stream.backfilled'; done: number; total: number } & OfView)
-  /** `views` get no barrier after `epoch` until `view` has committed that epoch. */
+  /** The materialized `views` get no barrier after `epoch` until `view`, which is catching up with them, has committed that epoch. */
   | ({ kind: 'stream.merging'; epoch: Epoch } & OfView & OfViews)
   | ({ kind: 'stream.joined'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.created' } & OfView)
   | ({ kind: 'stream.dropped' } & OfView)
   /** The meta node dropped the view's compute node, and committed the view's move to another. */
   | ({ kind: 'stream.moved'; from: ProcessId; to: ProcessId } & OfView)
-  /** A barrier was injected. Epoch 0 saves the progress through a snapshot. `held` lists the tables that must stop reading the changefeed. */
+  /**
+   * The meta node injected a barrier. One of epoch 0 saves a backfill's progress through a snapshot. `held` lists the tables that must stop
+   * reading the changefeed.
+   */
   | ({ kind: 'stream.injected'; epoch: Epoch; checkpoint: boolean; held: readonly ViewName[] } & OfViews)
   | ({ kind: 'stream.took'; actor: number; input: number; rows: number } & OfView)
   /** An input of a join has delivered a barrier. */
@@ -61,7 +64,7 @@ export type StreamEvent =
   /** A view's change log was truncated, and now has only what came after `epoch`. */
   | ({ kind: 'stream.truncated'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.log-lost'; upstream: ViewName } & OfView)
-  /** A commit has finished. Every view that can still follow the changefeed has its changes up to `upToTs`. */
+  /** A commit of the streaming database has finished. Every view that can still follow the changefeed has its changes up to `upToTs`. */
   | { kind: 'stream.published'; stream: string; version: number; logBytes: number; upToTs: Ts }
   | { kind: 'stream.visible'; stream: string; version: number }
   /** Views are being restarted. `culprit` names the view or process that caused the restart. */

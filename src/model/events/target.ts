@@ -19,7 +19,7 @@ export type TargetEvent =
       keys: readonly string[];
       tss: readonly Ts[];
     }
-  /** The owner promised that everything up to `ts` is in the topic. */
+  /** The TiCDC owner wrote a watermark to a partition, promising that everything up to `ts` is in the topic. */
   | {
       kind: 'queue.watermark';
       process: ProcessId;

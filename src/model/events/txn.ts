@@ -20,9 +20,9 @@ export type StatementKind = 'begin' | 'update' | 'commit' | 'rollback';
 
 /** Trace events of transactions, as their clients and the stores saw them. */
 export type TxnEvent =
-  /** A client began a transaction, whose purpose is `says`. Without `mode` it is optimistic. */
+  /** A client began a transaction. `says` describes its purpose. Without `mode` it is optimistic. */
   | { kind: 'txn.begun'; client: ProcessId; request: number; startTs: Ts; says: TxnPurpose; mode?: TxnMode }
-  /** The application asks a named transaction for its next statement. The client answers with `client.answered`. */
+  /** The next statement of a transaction that the user began with `txnBegin` was handed to its client, which answers with `client.answered`. */
   | { kind: 'txn.statement'; client: ProcessId; request: number; txn: string; statement: StatementKind }
   /** A transaction locked these keys, and read them as of `forUpdateTs`. */
   | {
@@ -34,9 +34,12 @@ export type TxnEvent =
       keys: readonly string[];
       values: readonly (string | null)[];
     }
-  /** A transaction begins to commit `keys` rows. Traced only for pessimistic and named transactions. */
+  /** A transaction begins to commit `keys` rows. Traced only for pessimistic transactions and those begun with `txnBegin`. */
   | { kind: 'txn.committing'; client: ProcessId; request: number; startTs: Ts; keys: number }
-  /** A transaction has the lower bound for its commit ts, and sends its prewrites. Traced only for pessimistic and named transactions. */
+  /**
+   * A transaction has the lower bound for its commit ts, and sends its prewrites. Traced only for pessimistic transactions and those begun
+   * with `txnBegin`.
+   */
   | { kind: 'txn.prewriting'; client: ProcessId; request: number; startTs: Ts }
   /** A transaction read these keys as of `startTs`; a null value means absent. A transaction may read several times. */
   | {
@@ -55,7 +58,7 @@ export type TxnEvent =
       startTs: Ts;
       commitTs: Ts;
       keys: readonly string[];
-      /** The transaction's latency. For a named transaction, only the time during which its statements ran. */
+      /** The transaction's latency. For one that a user began with `txnBegin`, only the time during which its statements ran. */
       latencyUs: number;
       protocol: CommitProtocol;
     }

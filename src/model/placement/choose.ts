@@ -37,7 +37,7 @@ export function storesToReplace<R extends Replica, S extends Labelled>(
   return storesToAdd(rule, replicas.length > 1 ? replicas.filter((each) => each !== old) : replicas, stores);
 }
 
-/** Returns the best stores that are better isolated than `old` from the replicas that rules of its role could use. */
+/** Returns the best stores to move the replica `old` to for better isolation from the replicas that placement rules of its role could use. */
 export function storesToImprove<R extends Replica, S extends Labelled>(
   { fits, orphans }: RegionFit<R>,
   { rule }: RuleFit<R>,
@@ -63,8 +63,8 @@ export interface PlacedReplica<S> {
 }
 
 /**
- * Chooses the stores for a new Region's replicas. Isolation counts within a rule first, then among all replicas; on a tie the earlier store
- * wins.
+ * Chooses the stores for a new Region's replicas. Isolation counts within a placement rule first, then among all replicas; on a tie the
+ * earlier store wins.
  */
 export function placeRegion<S extends Labelled>(
   rules: readonly PlacementRule[],

@@ -17,7 +17,7 @@ export interface RuleFit<R extends Replica> {
 }
 
 export interface RegionFit<R extends Replica> {
-  /** One fit for each rule, in the order of the rules. */
+  /** The assignment of replicas to each placement rule, in the order of the rules. */
   readonly fits: readonly RuleFit<R>[];
   /** The replicas that no rule needs. */
   readonly orphans: readonly R[];
@@ -101,7 +101,7 @@ function fitOf<R extends Replica>(rule: PlacementRule, replicas: readonly R[]): 
   return { rule, replicas, wrongRole, isolation: isolationScore(replicas, rule.locationLabels) };
 }
 
-/** Compares two fits by the first rule in which they differ; positive if `a` is better. */
+/** Compares two assignments of replicas by the first placement rule in which they differ; positive if `a` is better. */
 function compareFits(a: readonly RuleFit<Replica>[], b: readonly RuleFit<Replica>[]): number {
   for (const [i, x] of a.entries()) {
     const y = b[i] ?? x;

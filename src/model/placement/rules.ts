@@ -44,7 +44,7 @@ export interface RuleGroup {
   readonly override?: boolean;
 }
 
-/** The key space in ascending ranges, each with the rules that apply to it, in their order. The first begins at `''`. */
+/** The key space in ascending ranges, each with the placement rules that apply to it, in their order. The first range begins at `''`. */
 export type RuleList = readonly { readonly startKey: string; readonly rules: readonly PlacementRule[] }[];
 
 export function groupOf(rule: PlacementRule): string {
@@ -130,7 +130,7 @@ export function rulesFor(list: RuleList, range: KeyRange): readonly PlacementRul
   return next !== undefined && isBeforeEnd(next.startKey, range) ? [] : (list[at]?.rules ?? []);
 }
 
-/** The bounds of rules that lie inside a range. */
+/** Returns the start and end keys of placement rules that lie inside a key range. */
 export function ruleBoundsIn(list: RuleList, range: KeyRange): string[] {
   const bounds: string[] = [];
   for (let at = indexOf(list, range.startKey) + 1; ; at++) {

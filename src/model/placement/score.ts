@@ -66,7 +66,7 @@ function reserveGib({ capacityMib }: Disk, { lowSpaceRatio }: ScoreSettings): nu
   return Math.max(V2_RESERVE_GIB, (capacityMib / GIB) * (1 - lowSpaceRatio));
 }
 
-/** True if the disk is so full that the v2 score depends on free space alone, and each move changes it by far more than PD tolerates. */
+/** True if the disk is so full that PD's v2 Region score is dominated by free space, and each move changes it by far more than PD tolerates. */
 export function isInReserve(disk: Disk, settings: ScoreSettings): boolean {
   return settings.scoreFormula === 'v2' && disk.availableMib / GIB <= reserveGib(disk, settings);
 }

@@ -1,14 +1,14 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 
-/** The values that a document may give for a setting. */
+/** The type and the bounds or choices of the values that a scenario may give for a setting. */
 export type SettingKind =
   | { readonly type: 'time' | 'whole'; readonly min: number; readonly max: number }
   | { readonly type: 'flag' }
   | { readonly type: 'one' | 'some'; readonly of: readonly string[] };
 
 /**
- * A setting of the simulated systems, declared once: what a document may write, its value in the real system, and its
- * value on the stories' fast timers.
+ * A setting of the simulated systems, declared once: what a scenario may give, its value in the real system (`real`), and its value on the
+ * fast timers that make a run short enough to watch (`watchable`).
  */
 export interface Setting<T> {
   readonly kind: SettingKind;

@@ -5,8 +5,9 @@ import type { ViewRow } from './rows.ts';
 type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
 
 /**
- * Returns the views that commands have directly affected by `at`: slowed, failed, or on a stopped node. These are late under any design, so
- * designs are compared by the other views. A stopped node that has all views is not counted.
+ * Returns the materialized views that commands have directly affected by `at`: slowed, failed, or on a stopped node. These are late under
+ * any checkpoint scope, so scopes are compared by the other views. If that would be all views, only the slowed and failed ones are
+ * returned.
  */
 export function viewsHitByCommands<V extends PlacedView>(
   views: readonly V[],

@@ -15,7 +15,7 @@ import type {
 } from './spec.ts';
 import type { Cell } from '../table-row.ts';
 
-/** A streaming cluster in a frame. */
+/** The state of a streaming database at one moment, as the page draws it. */
 export interface StreamRow {
   readonly id: string;
   readonly params: SystemParams;
@@ -63,23 +63,23 @@ export interface ViewRow {
   readonly ageUs: number | null;
   /** What the view waits for inside its cluster; empty while it is on time. */
   readonly heldBy: readonly ViewHoldReason[];
-  /** Why the view is late, as in the outcome; absent while it is on time. */
+  /** The root cause of the view's lag; absent while it is on time. */
   readonly cause?: Cause;
   readonly logBytes: number;
   readonly logFor: readonly ViewName[];
   readonly inputs: readonly InputQueueRow[];
-  /** Up to eight of the view's epochs, oldest first. Views that get the same barriers list the same epochs, as far as their own leave room. */
+  /** Up to eight of the view's epochs, oldest first. Views that get the same barriers list the same epochs where possible. */
   readonly epochs: readonly EpochCell[];
 }
 
 export interface EpochCell {
   readonly epoch: Epoch;
   /**
-   * The epoch's state. `logged`: committed, and kept for a reader. `ready`: finished, but not committed. `waits`: its barrier is queued
-   * before the view.
+   * The state of one epoch of a view. `logged`: committed, and kept in the change log for another view. `ready`: finished, but not
+   * committed. `waits`: its barrier is queued before the view.
    */
   readonly state: 'committed' | 'logged' | 'ready' | 'waits' | 'none';
-  /** True if epochs between the previous cell and this one are omitted. */
+  /** True if epochs between the previous listed epoch and this one are omitted. */
   readonly followsGap: boolean;
 }
 
@@ -103,7 +103,7 @@ export interface SqlAnswer {
   readonly read?: readonly (readonly [ViewName, Epoch])[];
 }
 
-/** A streaming cluster in a report. */
+/** The results of a streaming database in a run's report. */
 export interface StreamReport {
   readonly id: string;
   readonly scope: CommitScope;

@@ -17,7 +17,7 @@ export type Row = readonly Cell[];
  */
 export type FeedPosition = readonly (Ts | FeedPosition | null)[];
 
-/** Which views commit and restart together. */
+/** The choices for which materialized views commit and restart together. */
 export const COMMIT_SCOPES = ['global', 'database', 'connected', 'view'] as const;
 export type CommitScope = (typeof COMMIT_SCOPES)[number];
 
@@ -25,7 +25,7 @@ export type CommitScope = (typeof COMMIT_SCOPES)[number];
 export const BARRIER_RPCS = ['stream', 'unary'] as const;
 export type BarrierRpc = (typeof BARRIER_RPCS)[number];
 
-/** How a query chooses its epoch. */
+/** The ways in which a query of the streaming database can choose the epoch that it reads. */
 export const QUERY_POLICIES = [
   'global-min',
   'created-min',

@@ -5,7 +5,10 @@ import type { StatementOf, WordsFor } from './statement.ts';
 import type { ToolError } from './tools.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
-/** Messages for damage that the user chose, and for what was not judged (`verdict.ts`). Each is a clause that follows the name of its cause. */
+/**
+ * Messages for data damaged by the user's actions, and for what the checks could not judge (`verdict.ts`). Each is a clause that follows
+ * the name of its cause.
+ */
 export type CaveatSentences = {
   'damage.disaster': [lost: number, torn: number];
   'damage.unrecovered': [lost: number, torn: number, why: ToolError];

@@ -13,9 +13,9 @@ export type FailureSentences = {
   'failure.no-route': [];
   'failure.no-replica': [];
   'failure.no-timestamp': [];
-  /** The call was cancelled, because its operation ended first. */
+  /** A client's RPC was cancelled, because its operation ended first. */
   'failure.cancelled': [];
-  /** The call is sent later, because other calls go first. */
+  /** A client's RPC is sent later, because other calls go first. */
   'failure.held-back': [];
   /** The application asked for the rollback. */
   'failure.rolled-back': [];
@@ -38,7 +38,7 @@ export type FailureSentences = {
   'failure.max-ts-not-synced': [];
   'failure.gc-too-early': [safePoint: Ts];
   'failure.read-index-not-ready': [];
-  /** `safeTs` is 0 if the replica has no safe ts. */
+  /** The error for a stale read above the replica's safe ts. `safeTs` is 0 if the replica has none. */
   'failure.data-is-not-ready': [safeTs: Ts];
   'failure.safe-point-unknown': [];
   'failure.no-such-store': [store: StoreId];
@@ -61,14 +61,14 @@ export type BusySentences = {
 export type AnswerSentences = {
   'answer.written': [ts: Ts];
   'answer.read': [value: string, ts: Ts];
-  /** `ts` is when the key was deleted, or the version that has expired; 0 if the key never existed. */
+  /** The console's answer for a missing key. `ts` is when it was deleted, or the version that has expired; 0 if the key never existed. */
   'answer.not-found': [ts: Ts];
   'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadMethod];
   'answer.swapped': [ts: Ts];
   'answer.not-swapped': [value: string | null];
   'answer.txn-begun': [startTs: Ts];
   'answer.txn-updated': [rows: number];
-  /** `protocol` is null for a transaction that had nothing to write. */
+  /** The console's answer to a commit. `protocol` is null for a transaction that had nothing to write. */
   'answer.txn-committed': [commitTs: Ts, protocol: CommitProtocol | null];
   'answer.txn-rolled-back': [];
   'answer.txn-failed': [error: Failure];
@@ -131,8 +131,8 @@ export const COMMIT_PROTOCOL_TEXT: Readonly<Record<CommitProtocol, string>> = {
 };
 
 /**
- * Returns the English answers that name a version, formatted with `spell`. The command line prints a version as a number, and the page like
- * any other timestamp.
+ * Returns the English console answers that mention a key's version, formatted with `spell`. The command line prints a version as a number,
+ * and the page like any other timestamp.
  */
 export function versionWords(spell: (ts: Ts) => string) {
   return {

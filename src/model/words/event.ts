@@ -2,7 +2,7 @@ import type { EventOf, TraceEvent, TraceKind } from '../trace.ts';
 import { isStatement, formatStatement, formatCauseChain } from './statement.ts';
 import type { AnyStatement, MessageTexts, Formatted } from './statement.ts';
 
-/** A trace event as it is printed: its statements are formatted as text, and `says` is renamed to `words`. */
+/** A trace event as it is printed: its translatable messages are formatted as text, and the field `says` is renamed to `words`. */
 export type FormattedEvent<K extends TraceKind = TraceKind> = {
   [E in K]: {
     readonly [
@@ -11,14 +11,14 @@ export type FormattedEvent<K extends TraceKind = TraceKind> = {
   };
 }[K];
 
-/** The event fields that hold statements. Other fields may hold lists of keys, which look like statements. */
+/** The trace event fields that hold translatable messages. They must be listed, because a list of keys looks like a message too. */
 type StatedField = {
   [K in TraceKind]: {
     [F in keyof EventOf<K>]-?: EventOf<K>[F] extends AnyStatement | readonly AnyStatement[] ? F : never;
   }[keyof EventOf<K>];
 }[TraceKind];
 
-/** Maps each event field that holds a statement to the name under which it is printed. */
+/** Maps each trace event field that holds a translatable message to the name under which it is printed. */
 const STATED: Readonly<Record<StatedField, string>> = {
   says: 'words',
   given: 'given',

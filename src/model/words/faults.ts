@@ -15,9 +15,9 @@ export type FaultSentences = {
   'fault.disk-slow': [process: ProcessId, addUs: number, io?: 'all'];
   'fault.disk-lies': [process: ProcessId];
   'fault.disk-stalled': [process: ProcessId, io?: 'all'];
-  /** `offsetUs` is how far the clock is ahead. */
+  /** Describes a clock skew fault. `offsetUs` is how far the clock is ahead. */
   'fault.clock-skewed': [process: ProcessId, offsetUs: number, driftPpm: number];
-  /** `region` is 0 if the worker stalls for all Regions. */
+  /** Describes a stalled worker thread. `region` is 0 if it stalls for all Regions. */
   'fault.worker-stalled': [process: ProcessId, lane: string, region: RegionId];
   'fault.target-error': [
     process: ProcessId,

@@ -3,7 +3,7 @@ import type { Phrase } from './index.ts';
 import { formatStatement } from './statement.ts';
 import type { MessageTexts } from './statement.ts';
 
-/** Formats an inspection as text in one language. */
+/** Formats the inspector's details of a selected Region, store or other entity as text in one language. */
 export function formatInspection(inspection: Inspection, words: MessageTexts): Inspection<string> {
   const text = (phrase: Phrase): string =>
     typeof phrase === 'string' ? phrase : formatStatement(phrase, words);

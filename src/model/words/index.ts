@@ -64,7 +64,7 @@ type Parameterless = {
  * union of over 1,000.
  */
 export type Statement = readonly [Parameterless] | StatementOf<Omit<Sentences, Parameterless>>;
-/** A statement, or a text that is the same in every language. */
+/** A translatable message, or a text that is the same in every language. */
 export type Phrase = string | Statement;
 
 /** The English text of every message. */

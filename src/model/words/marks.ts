@@ -4,7 +4,7 @@ import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
-/** Messages that only marks on the timeline use. The log has a fuller description. */
+/** Messages for the marks on the chart's time axis. The log has a fuller description of each. */
 export type MarkSentences = {
   'mark.healed': [fault: FaultStatement];
   'mark.drained': [];

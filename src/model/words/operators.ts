@@ -76,7 +76,7 @@ export type CancelSentences = {
   'cancel.already-voter': [peer: PeerId];
   'cancel.no-voter': [peer: PeerId];
   'cancel.no-voter-left': [];
-  /** The change is refused because afterwards most voters could not answer, or not without a snapshot. */
+  /** A membership change is refused because afterwards most voters could not answer, or not without a snapshot. */
   'cancel.voters-silent': [];
   'cancel.voters-need-snapshot': [];
   'cancel.not-caught-up': [peer: PeerId];

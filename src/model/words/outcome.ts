@@ -25,7 +25,7 @@ type NameSentences = {
 };
 export type DeliveryName = StatementOf<NameSentences>;
 
-/** Clauses that compare a reader's metric in two runs. `figure` is the value in the run that is described first. */
+/** Clauses that compare a read client's metric in two runs. `figure` is the value in the run that is described first. */
 type ReaderSentences = {
   [Figure in ReaderFigure as `effect.${Figure}`]: [reader: string, figure: number, other: number];
 };
@@ -34,7 +34,7 @@ export type ReaderClause = StatementOf<ReaderSentences>;
 /** The Regions that a sentence names: their ids, or for a sampled cluster only the number of real Regions that they represent. */
 export type NamedRegions = readonly RegionId[] | number;
 
-/** Whole sentences about an outcome; `describe-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
+/** Whole sentences about a run's outcome; `describe-outcome.ts` chooses them. Times are in ms, and an empty list of Regions means all keys. */
 type SummarySentences = {
   'outcome.nothing-yet': [];
   'outcome.no-writes': [];

@@ -10,7 +10,7 @@ export type PdIdleSentences = {
   'rest.nothing-wrong': [];
   'rest.not-prepared': [heard: number, regions: number];
 
-  // Reasons for not balancing.
+  // Reasons why PD balances nothing.
   'rest.one-store': [];
   'rest.leaders-even': [most: StoreId, count: number, least: StoreId, others: number, tolerance: number];
   'rest.sizes-even': [most: StoreId, size: number, least: StoreId, others: number, tolerance: number];
@@ -19,7 +19,7 @@ export type PdIdleSentences = {
   'rest.no-hot-region': [];
   'rest.hot-even': [];
 
-  // Reasons for not changing replicas.
+  // Reasons why PD changes no replicas.
   'rest.no-leader': [region: RegionId];
   'rest.joint-state': [region: RegionId];
   'rest.learner-behind': [region: RegionId, store: StoreId];
@@ -30,7 +30,7 @@ export type PdIdleSentences = {
   'rest.no-store': [region: RegionId];
   'rest.low-space': [region: RegionId, store: StoreId];
 
-  // Reasons for not merging.
+  // Reasons why PD merges no Regions.
   'rest.pd-started': [leftUs: number];
   'rest.split-lately': [region: RegionId, leftUs: number];
   'rest.too-large': [region: RegionId, size: number, keys: number];

@@ -1,6 +1,6 @@
 /**
- * A note on a trade-off or one of its points, in addition to the outcome. It is not a `Statement`, since that union is as large as
- * TypeScript allows.
+ * A note on a trade-off chart or one of its points. It is not one of the engine's usual messages (`Statement`), since that union is as
+ * large as TypeScript allows.
  */
 export interface PointNote {
   readonly is: keyof typeof pointWords;
@@ -36,7 +36,7 @@ export const pointWords = {
     'Where the leader lease would outlast the election timeout, it is cut to 90 % of it.',
 };
 
-/** The English text for each kind of `Flatness`. */
+/** The English text for each reason why a trade-off curve is flat (`FlatCurveReason`). */
 export const flatCurveWords = {
   unmeasured: 'Neither figure was measured in these runs.',
   identical: 'These runs are identical: the setting never came into play here.',

@@ -75,7 +75,7 @@ export type RefusalSentences = {
   'no.account': [account: number, all: string];
   'no.txn-transfer': [];
   'no.txn-same-account': [account: number];
-  /** `all` is '' if the scenario has no readers. */
+  /** The refusal for an unknown `reads` workload. `all` lists the known ones, and is '' if the scenario has none. */
   'no.reader': [reader: string, all: string];
   'no.record-key': [key: string];
   'no.read-policy': [];
@@ -117,7 +117,7 @@ export type RefusalSentences = {
   'no.capture-drained': [process: ProcessId];
   'no.spans-in-state': [changefeed: ChangefeedId, state: string];
 
-  // Reasons why an accepted order has not taken effect.
+  // Reasons why an accepted command has not taken effect.
   'no.done-by-owner': [];
   'no.saved-by-etcd': [];
   'no.saved-by-pd': [];
@@ -129,7 +129,7 @@ export type RefusalSentences = {
   'no.answer-before-crash': [process: ProcessId];
 
   'no.downstream': [];
-  /** `problem` is the real product's error message. */
+  /** The refusal of a sink URI. `problem` is the real product's error message. */
   'no.sink': [problem: string];
   'no.changefeed': [changefeed: ChangefeedId];
   'no.changefeed-twice': [changefeed: ChangefeedId];

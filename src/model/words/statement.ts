@@ -19,17 +19,17 @@ export type WordsFor<M> = {
     : (...about: InWords<Extract<M[K], readonly unknown[]>>) => string;
 };
 
-/** Infers an area's messages and their parameters from its English texts. A parameter that takes any string also takes a statement. */
+/** Infers the types of a group of messages from their English texts. A parameter that takes any string also takes a nested message. */
 export type SentencesOf<W> = {
   [K in keyof W]: W[K] extends (...about: infer P) => string ? OrStatements<P> : [];
 };
 
 type OrStatements<P> = { [I in keyof P]: string extends P[I] ? P[I] | AnyStatement : P[I] };
 
-/** The parameters as a formatter receives them, with nested statements already formatted as text. */
+/** A message's parameters as its formatter receives them, with nested messages already formatted as text. */
 type InWords<P extends readonly unknown[]> = { [I in keyof P]: Formatted<P[I]> };
 
-/** The type of a value after its statements have been formatted as text. */
+/** The type of a value after the translatable messages in it have been formatted as text. */
 export type Formatted<V> = V extends AnyStatement
   ? string
   : V extends readonly AnyStatement[]
@@ -41,7 +41,7 @@ export type AnyStatement = readonly [string, ...unknown[]];
 /** One language's message texts by id, as far as they have been loaded. */
 export type MessageTexts = Readonly<Record<string, string | ((...about: never[]) => string)>>;
 
-/** Formats a statement as text in one language. */
+/** Formats a message id with its parameters as text in one language. */
 export function formatStatement([id, ...about]: AnyStatement, words: MessageTexts): string {
   const said = words[id];
   // If the message's text has not been loaded yet, its id is better than nothing.

@@ -85,7 +85,10 @@ export type SqlError = StatementOf<SqlErrors>;
 export type SqlOutcome = SqlError | StatementOf<SqlResults>;
 export type EpochChoice = StatementOf<EpochChoices>;
 export type ViewHoldReason = StatementOf<ViewHolds>;
-/** True if `each`, a list of views with their epochs, has only one entry. A lone “total 2999” would read as the answer to the query. */
+/**
+ * True if `each`, a list of views with their epochs, has only one entry. A sentence then needs other wording, since a lone “total 2999”
+ * would read as the query's result.
+ */
 export function isOneView(each: string): boolean {
   return !each.includes(', ');
 }

@@ -4,7 +4,7 @@ import type { StatementOf, WordsFor } from './statement.ts';
 export type WorkloadSentences = {
   'workload.append': [threads: number, lists: number];
   'workload.bank': [threads: number, accounts: number, transfers: number, sums: number];
-  /** `readBack` is 1 if each written value is also read back. */
+  /** Describes a counter workload. `readBack` is 1 if it also reads the written values back. */
   'workload.counter': [threads: number, keys: number, readBack: number];
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
   'workload.journal': [threads: number, rows: number];
@@ -12,7 +12,7 @@ export type WorkloadSentences = {
   'workload.reads': [threads: number, keys: number, accounts: number];
   'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
-  /** `opsPerS` is 0 if operations are sent as fast as they are answered. */
+  /** Describes a YCSB workload. `opsPerS` is 0 if operations are sent as fast as they are answered. */
   'workload.ycsb': [mix: YcsbMix, threads: number, records: number, opsPerS: number];
 };
 

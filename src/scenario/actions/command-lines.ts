@@ -162,7 +162,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
   'tikv-br restore raw': { fields: { do: 'restore' }, required: ['storage'], flags: BR },
 };
 
-/** Commands and flags of the real tools that Raftide does not model. Calling them unknown would be untrue. */
+/** Matches the commands of the real tools that Raftide does not model, so that the error does not call them unknown. */
 const OTHER_COMMANDS =
   /^(?:cdc (?:server|version|cli (?:changefeed (?:list|query|statistics)|capture|processor|tso|unsafe))|tikv-br debug)\b/;
 const OTHER_FLAGS =

@@ -5,8 +5,8 @@ import type { ActionKind, ActionOf, TimedCommand } from '../../model/command.ts'
 import { US_PER_S } from '../../model/time.ts';
 
 /**
- * An entry in the catalogue of actions, which backs the menus, the palette, `--do` and links. An action's text looks like `splitRegion
- * region=3 key=g`; `parse-action.ts` parses it.
+ * An entry in the catalogue of actions, which backs the menus, the command palette, `--do` and links. An action's text looks like
+ * `splitRegion region=3 key=g`; `parse-action.ts` parses it.
  */
 export interface ActionSpec {
   readonly id: ActionKind;

@@ -54,8 +54,8 @@ export function parseTimed(source: string): Result<TimedCommand> {
 }
 
 /**
- * Parses `source` as it is, and only on failure again after tidying it. Valid text so keeps its meaning: a value may begin with an
- * apostrophe.
+ * Parses action text as it is, and only on failure again after normalizing its quotes and spaces. That way valid text keeps its meaning: a
+ * value may begin with an apostrophe.
  */
 function leniently<T>(source: string, read: (source: string) => Result<T>): Result<T> {
   const exact = read(source);

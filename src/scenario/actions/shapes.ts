@@ -150,7 +150,7 @@ function orTso(plain: v.GenericSchema): v.GenericSchema {
   return v.lazy((input) => (input === undefined || v.is(tsoText, input) ? either : plain));
 }
 
-/** Returns the schemas of an action's fields, without `do`. A document's command adds the time to them. */
+/** Returns the schemas of an action's fields, without its name `do`. The schema of a scheduled command adds the time to them. */
 export function actionFieldSchemas(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(ACTION_DECLARATIONS[kind].params).map(([field, param]) => {

@@ -15,7 +15,7 @@ import { withCommands } from './renaming.ts';
 export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type Target = (typeof TARGETS)[number];
 
-/** The redo log settings of a new scenario. They are faster than a real system's, like its other timers. */
+/** The redo log settings of a new scenario. They are faster than a real system's, like the scenario's other timers. */
 const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
 const ALL_TABLES = 'bank.*';
 const SYNCPOINT_EVERY_US = 2 * US_PER_S;

@@ -9,15 +9,15 @@ import { failureActionsOf, failuresOf, isDisaster } from '../layouts/failures.ts
 import { withDistances, upstreamZones } from './distances.ts';
 import { type EditResult, withCluster } from './refusal.ts';
 
-/** The round trip to a newly added city: the same as between the first two cities of the presets. */
+/** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
 const NEW_CITY_US = 30 * US_PER_MS;
 
-/** True if any zone names a city. Until then the builder shows only zones. */
+/** True if any zone names a city. Otherwise the scenario editor shows only zones. */
 export function hasCityNames({ cluster }: ScenarioDoc): boolean {
   return cluster.azs.some(({ city }) => city !== undefined);
 }
 
-/** Gives every zone a city name, so that its stores have the label. A city without a name gets the next free letter. */
+/** Gives every zone a city name, so that its stores get the label `city`. A city without a name gets the next free letter. */
 export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
   return citiesOf(scenario).reduce((from, { id, zones }) => {
     const isNamed = scenario.cluster.azs.some(({ city }) => city === id);

@@ -10,7 +10,7 @@ import { rule as cityRule } from '../layouts/presets.ts';
 import { cityOfZone, upstreamCities, withCityNames } from './cities.ts';
 import { withFields, type EditResult, withCluster } from './refusal.ts';
 
-/** The builder's placement by city: the replicas in each city, and where leaders go. */
+/** Replica placement by city, as the scenario editor shows it: the replicas in each city, and where leaders go. */
 export interface CityPlan {
   /** The number of voters in each city of the upstream cluster, in the order of the cities. */
   readonly replicas: readonly { readonly city: string; readonly count: number }[];
@@ -102,7 +102,7 @@ export function syncCityRules(before: ScenarioDoc, after: ScenarioDoc): EditResu
 
 function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
   const plan = { ...wanted, leaders: countIn(wanted, wanted.leaders) > 0 ? wanted.leaders : null };
-  // An imported cluster has the number of replicas in PD's settings too.
+  // An imported cluster also has the number of replicas in PD's `maxReplicas`, so that is reset.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
   return withCluster(withCityNames({ ...scenario, config }), {
     placement: { rules: rulesOf(scenario, plan) },
@@ -114,8 +114,8 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
 }
 
 /**
- * Returns a plan's placement rules, as in the presets. A city with a majority has all leaders, since nothing runs without it. Otherwise the
- * nearest city may lead too.
+ * Returns the placement rules for replica counts by city, as in the preset layouts. If the leaders' city has a majority, only it may lead,
+ * since nothing runs without it. Otherwise the nearest city may lead too.
  */
 function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[] {
   const { leaders } = plan;
@@ -133,7 +133,10 @@ function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[
     .filter(({ count }) => count > 0);
 }
 
-/** Returns the leader priorities of PD's members for a plan. Only an etcd inside PD has priorities. */
+/**
+ * Returns the leader priorities of PD's members, highest in the city that should have the Region leaders. Only an etcd inside PD has
+ * priorities.
+ */
 function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] | undefined {
   const { pd, etcd } = scenario.cluster;
   if (plan.leaders === null || etcd !== null) return undefined;

@@ -4,7 +4,7 @@ import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { readersOf } from '../workloads/traits.ts';
 import { withCluster } from './refusal.ts';
 
-/** The zone in which stories place the downstream cluster. */
+/** The zone in which the built-in scenarios place the downstream cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
 
 /** Returns the zones of the upstream cluster. The downstream cluster's zone counts only if an upstream process runs in it. */
@@ -26,7 +26,10 @@ export function upstreamZones({
   return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
 }
 
-/** Returns the zones that the builder shows: the upstream cluster's, plus any other in which the downstream cluster or a reader runs. */
+/**
+ * Returns the zones that the scenario editor shows: the upstream cluster's, plus any other in which the downstream cluster or a read client
+ * runs.
+ */
 export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   const own = upstreamZones(scenario.cluster);
   return scenario.cluster.azs.filter(

@@ -35,7 +35,7 @@ import {
   setReplicas,
 } from './servers.ts';
 
-/** An edit of a scenario, made by one control of the builder. Distances are round trips. */
+/** An edit of a scenario, made by one control of the scenario editor. Distances are round trips. */
 export type Edit =
   | { readonly do: 'addCity' | 'addChangefeed' }
   | { readonly do: 'addZone'; readonly city?: string }
@@ -66,18 +66,18 @@ export type Edit =
   | { readonly do: 'removeCommand'; readonly index: number };
 
 /**
- * Why an edit was refused: the builder's own reason, or the validator's error for a part of the document that the builder has no control
- * for.
+ * Why an edit was refused: the scenario editor's own reason, or the validator's error for a part of the scenario that the editor has no
+ * control for.
  */
 export type EditError = { readonly refusal: EditRefusal } | { readonly line: string };
 
-/** Returns why the builder would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
+/** Returns why the scenario editor would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
 export function refusalOf(scenario: ScenarioDoc, edit: Edit): EditRefusal | null {
   const next = edited(scenario, edit);
   return typeof next === 'string' ? next : null;
 }
 
-/** Applies an edit. The result is validated like a file, so a link or a file of it will open. */
+/** Applies an edit to a scenario. The result is validated like a loaded file, so it can be saved or linked and will open again. */
 export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, EditError> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });

@@ -17,17 +17,17 @@ import { withCommands } from './renaming.ts';
 export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
 export type Load = (typeof LOADS)[number];
 
-/** Each thread's pause between operations. It is the same in every workload that the builder makes, so that they can be compared. */
+/** Each thread's pause between operations. The scenario editor's workloads share it, so that they can be compared. */
 const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
 /** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNTS = 60;
-/** The tables added besides the accounts. Each has its own thread, whose pause is this multiple of `THINK_US`. */
+/** The tables that the `tables` workload adds besides the accounts. Each has its own thread, whose pause is this multiple of `THINK_US`. */
 const TABLES = { journal: 1, audit: 3 } as const;
 /** When the workload starts. The first elections are over by then, at any distance that the presets have. */
 const START_US = 600 * US_PER_MS;
 
-/** Returns which of the builder's workloads a scenario has, ignoring readers; null if it is none of them. */
+/** Returns which of the scenario editor's workloads a scenario has, ignoring `reads` workloads; null if it is none of them. */
 export function loadOf(scenario: ScenarioDoc): Load | null {
   const workload = withoutReaders(scenario);
   if (workload.map(({ id }) => id).join() === ['load', ...Object.keys(TABLES)].join()) return 'tables';
@@ -49,8 +49,8 @@ export function bankLoad(threads: number): BankWorkload {
 }
 
 /**
- * Replaces the workload, and adapts the Regions, changefeeds and readers to its keys. The former workload's tables and schema changes are
- * removed.
+ * Replaces a scenario's workload, and adapts the Regions, changefeeds and read clients to its keys. The former workload's tables and schema
+ * changes are removed.
  */
 export function setLoad(scenario: ScenarioDoc, load: Load): EditResult {
   const threads = Math.min(withoutReaders(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
@@ -108,7 +108,7 @@ export function setLoad(scenario: ScenarioDoc, load: Load): EditResult {
     : setRegions(next, scenario.cluster.splitKeys.length + 1);
 }
 
-/** Adapts a reader to a new bank: if the bank lacks its accounts, it reads any that the bank has. */
+/** Adapts a read client to a new bank workload: if the bank lacks its accounts, it reads any that the bank has. */
 function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   if (readsProblem(reader, loaded) === null) return reader;
   return withFields(reader, {
@@ -118,7 +118,7 @@ function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   });
 }
 
-/** Replaces the first workload that is not a reader. */
+/** Replaces the first workload that is not a `reads` workload. */
 function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
   const [first] = withoutReaders(scenario);
   return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
@@ -132,7 +132,7 @@ export function setThreads(scenario: ScenarioDoc, threads: number): EditResult {
 }
 
 function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
-  // YCSB's target is that of all threads together.
+  // YCSB's target rate is for all threads together, so it is scaled with their number.
   if (spec.kind === 'ycsb')
     return { ...spec, threads, targetOpsPerS: Math.ceil((spec.targetOpsPerS * threads) / spec.threads) };
   // Each thread of a mixed workload needs its own key.

@@ -62,12 +62,12 @@ function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
 }
 
 /**
- * Returns an editable copy of a library story: the same run under another name, without the captions, which an edit would make untrue. The
- * copy does not stop when its workload ends, since an edit may remove that. Any other document keeps its name and captions.
+ * Returns an editable copy of a built-in scenario: the same run under another name, without the captions, which an edit would make untrue.
+ * The copy does not stop when its workload ends, since an edit may remove that. Any other scenario keeps its name.
  */
 export function editableCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
   const original = libraryDoc(scenario.id);
-  // An edited rehearsal no longer matches its plan, so the plan is dropped.
+  // A scenario that rehearses a planned cluster change no longer matches the plan once edited, so the plan and its captions are dropped.
   if (original === null)
     return scenario.rehearsal === undefined
       ? scenario

@@ -15,7 +15,7 @@ export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): Z
   return reader.az ?? cluster.clientAz;
 }
 
-/** Adds a reader that reads from the leader, as TiDB does by default. Also adds a bank workload if there is none. */
+/** Adds a read client that reads from the leader, as TiDB does by default. Also adds a bank workload if there is none. */
 export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   const next = firstBank(scenario) === undefined ? withBank(scenario) : scenario;
   if (typeof next === 'string') return next;
@@ -25,7 +25,7 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): EditResult {
   return { ...withTimersOfReads(next), workload: [...next.workload, reader] };
 }
 
-/** Removes a reader and its commands. The bank workload stays. */
+/** Removes a read client and the commands that name it. The bank workload stays. */
 export function removeReader(scenario: ScenarioDoc, id: string): EditResult {
   const left = withCommands(
     scenario,
@@ -41,7 +41,7 @@ export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): Edi
   return withReader(scenario, id, (reader) => ({ ...reader, az: zone }));
 }
 
-/** Changes a reader's read policy. A bounded read needs a staleness above 0. */
+/** Changes a read client's read policy. A bounded read needs a staleness above 0. */
 export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial<ReadPolicy>): EditResult {
   return withReader(scenario, id, (reader) => {
     const next = { ...reader, ...change };
@@ -50,7 +50,7 @@ export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial
   });
 }
 
-/** Adds a bank workload. It replaces a workload that the builder can recreate, and runs alongside one that it cannot. */
+/** Adds a bank workload. It replaces a workload that the scenario editor can recreate, and runs alongside any other. */
 function withBank(scenario: ScenarioDoc): EditResult {
   if (loadOf(scenario) !== null) return setLoad(scenario, 'bank');
   return { ...scenario, workload: [...scenario.workload, { ...bankLoad(1), id: freeId(scenario, 'bank-') }] };

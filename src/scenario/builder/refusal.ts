@@ -1,6 +1,6 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
-/** Why the builder refuses an edit. The page has a sentence for each reason. */
+/** Why the scenario editor refuses an edit. The page has a sentence for each reason. */
 export type EditRefusal =
   | 'limit'
   | 'last-zone'

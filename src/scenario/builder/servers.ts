@@ -7,7 +7,7 @@ import { withDistances, upstreamZones } from './distances.ts';
 import { withFields, type EditResult, withCluster } from './refusal.ts';
 import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
 
-/** The kinds of servers that the builder can add. A `learner` is a store that holds a learner of every Region. */
+/** The kinds of servers that the scenario editor can add. A `learner` is a store that holds a learner of every Region. */
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
 export type ServerKind = (typeof SERVER_KINDS)[number];
 

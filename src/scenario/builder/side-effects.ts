@@ -4,7 +4,7 @@ import { firstBank, readersOf } from '../workloads/traits.ts';
 import type { Edit } from './edits.ts';
 import { loadOf } from './load.ts';
 
-/** A change that an edit made beyond what was requested. The page has a sentence for each. */
+/** A change that an edit of a scenario made beyond what was requested. The page has a sentence for each. */
 export type SideEffect =
   | 'bank-chosen'
   | 'bank-added'

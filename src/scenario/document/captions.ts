@@ -7,12 +7,12 @@ import type { Beat, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
 /**
- * How many `settleTimeUs` periods a caption's event is awaited. That is 64 s on fast timers, or five minutes of watching at the default
- * speed.
+ * For how many `settleTimeUs` periods the page waits for the event that triggers a caption. That is 64 s on fast timers, or five minutes of
+ * watching at the default speed.
  */
 const AWAITED_AFTERMATHS = 8;
 
-/** True of a caption that somebody wrote on the page. */
+/** True if a user added this caption on the page. */
 export function isAddedCaption({ id }: Beat): boolean {
   return id.startsWith(ADDED);
 }
@@ -49,8 +49,8 @@ export function captionTimeOf({ id, on }: Beat, marks: readonly MarkRow[]): SimT
 }
 
 /**
- * Returns the latest time at which a caption's event still stops a lesson, given the captions' `moments`. A run that a user has acted in
- * lasts an hour, so an event is awaited only for a while after the last command or stop.
+ * Returns the latest time at which the event that triggers a caption still pauses a lesson, given the captions' times so far. A run that a
+ * user has acted in lasts an hour, so an event is awaited only for a while after the last command or caption.
  */
 export function captionHorizon(
   { commands, beats, config }: ScenarioDoc,
@@ -65,8 +65,8 @@ export function captionHorizon(
 }
 
 /**
- * Ends the search for caption times at `captionHorizon`. Events found after it are discarded, so that the document alone decides where a
- * lesson stops.
+ * Discards the caption times after `captionHorizon` once the search has reached it, so that where a lesson pauses depends on the scenario
+ * alone.
  */
 export function clipCaptionTimes(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
   const horizon = captionHorizon(run, times.at);

@@ -31,13 +31,13 @@ export function isNotIn(commands: readonly ScenarioCommand[]): (command: Scenari
   return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }
 
-/** The original run, before a visitor's changes, for which a scenario's captions were written. */
+/** The scenario before a user's changes, for which its captions were written. */
 export interface OriginalScenario extends ScenarioDoc {
-  /** The commands that no visitor added; by default the scenario's own. A link from an earlier release has that release's script. */
+  /** The commands that no user added; by default the scenario's own. A link from an earlier release has that release's commands here. */
   readonly script?: readonly ScenarioCommand[];
 }
 
-/** Returns a test for whether a visitor added a command. While the original is unknown, it is false for all. */
+/** Returns a predicate for whether a user added a command to the `original` scenario. It is always false if the original is unknown. */
 export function isAddedTo(original: OriginalScenario | null): (command: ScenarioCommand) => boolean {
   return original === null ? () => false : isNotIn(original.script ?? original.commands);
 }

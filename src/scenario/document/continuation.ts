@@ -22,26 +22,32 @@ export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
 }
 
 /**
- * True if the run cannot drain while this command is pending. A run drains before a `continueRun` just as it did without one, so that its
- * past stays the same.
+ * True if the run must not count as finished (drained) while this command is pending. A run finishes before a plain `continueRun` just as
+ * it did without one, so that its past stays the same.
  */
 export function keepsFromDraining(command: ScenarioCommand): boolean {
   return command.do !== 'continueRun' || command.script !== undefined;
 }
 
-/** Returns the end time of an interactive run. A continued run lasts as long as possible, since the user ends it by leaving. */
+/** Returns the end time of a run on the page. A run with `continueRun` lasts as long as allowed, since the user ends it by leaving. */
 export function interactiveEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
   return commands.some(isContinuation) ? LIMITS.untilUs : untilUs;
 }
 
-/** Returns the end time of a headless run. A continued run ends soon after its last command and `moment`. */
+/**
+ * Returns the end time of a run on the command line. A run with `continueRun` ends soon after its last command or `moment`, whichever is
+ * later.
+ */
 export function headlessEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
   if (!commands.some(isContinuation)) return untilUs;
 
   return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + settleTimeUs(config));
 }
 
-/** Returns the time that a link to a continued run must name, so that a headless replay ends at its `untilUs`. Null for any other run. */
+/**
+ * Returns the time that a link to a run with `continueRun` must name, so that a command-line replay ends at its `untilUs`. Null for any
+ * other run.
+ */
 export function linkTimeForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
   return commands.some(isContinuation) ? Math.max(0, untilUs - settleTimeUs(config)) : null;
 }

@@ -3,8 +3,8 @@ import { DEFAULT_CLUSTER } from './defaults.ts';
 import type { ClusterSpec } from './document.ts';
 
 /**
- * Places the servers that a document does not place itself. They are in the default zones, or, if the document has other zones, in those in
- * their order.
+ * Assigns zones to the servers that a document does not place itself. If the document lacks a default zone, its own zone at the same
+ * position is used, wrapping around.
  */
 export function placeDefaultsInZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
   const { azs: zones, stores, pd, etcd, clientAz: clientZone } = cluster;

@@ -16,7 +16,7 @@ export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<Ne
 }
 
 /**
- * Returns the default interval of PD's schedulers: fast if `storeDisconnectedUs` is. It does not depend on the patrol, since imported
+ * Returns the default interval of PD's schedulers: fast if `storeDisconnectedUs` is fast. It does not depend on `patrolUs`, since imported
  * clusters set their own.
  */
 function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {

@@ -16,7 +16,7 @@ export interface ConfigDeviations {
   readonly departures: readonly SettingDeviation[];
 }
 
-/** What a document's settings change about the real systems' defaults, above all how fast its clocks run. */
+/** Returns the settings in which a scenario differs from the real systems' defaults, and how much faster its timers are. */
 export function configDeviationsOf(config: SystemConfig): ConfigDeviations {
   const departures = Object.entries(DEFAULT_CONFIG).flatMap(([room, standard]: [string, object]) => {
     const own: object = config[room as keyof SystemConfig];

@@ -18,8 +18,8 @@ export function farthestUs({ cluster }: ScenarioDoc): number {
 }
 
 /**
- * Returns the latency above which a write has waited for something other than distance. A raw write needs two round trips: to its leader,
- * and from there to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
+ * Returns the latency above which a write counts as delayed by something other than distance. A raw write needs two round trips: to its
+ * leader, and from there to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
 export function waitThresholdUs(scenario: ScenarioDoc): number {
   return (

@@ -15,8 +15,8 @@ export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
 }
 
 /**
- * True if a run ends before the difference between two scenarios can have an effect. A run that is at rest does not count, since nothing
- * more would happen.
+ * True if a run ends before the difference between two scenarios can have an effect. False for a run with no work left, since nothing more
+ * would happen.
  */
 export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
   const from = firstDivergenceOf(a, b);

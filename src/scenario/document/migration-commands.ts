@@ -1,8 +1,8 @@
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
 /**
- * Returns the commands of a script that move the data to the downstream cluster, each of which depends on the one before. A drill is not
- * included.
+ * Returns the scenario's commands that move the data to the downstream cluster, each of which depends on the one before. A recovery without
+ * a preceding disaster is not included.
  */
 export function migrationCommandsOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
   const disaster = commands.find((command) => command.do === 'disaster')?.at ?? Infinity;

@@ -6,8 +6,8 @@ import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /**
- * Returns which of RawKV's two delays apply to a scenario (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands are ignored, because
- * adding one to a run must not change its past.
+ * Returns which of RawKV's two sources of changefeed lag, cached timestamps and the safe interval, apply to a scenario
+ * (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands are ignored, because adding one to a run must not change its past.
  */
 export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
   const hasRawKeys = usesRawKeys(scenario);

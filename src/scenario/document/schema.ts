@@ -174,7 +174,7 @@ const cluster = section({
   tables: v.exactOptional(list(table, LIMITS.tables)),
 });
 
-/** The schema of a command: any action with its time. `do` is a literal here, so that the variant can tell the actions apart. */
+/** The schema of a command: any action with its time. `do` is a literal here, so that Valibot's `variant` can tell the actions apart. */
 const command = v.variant(
   'do',
   ACTION_KINDS.map((kind) =>

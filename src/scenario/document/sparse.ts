@@ -56,7 +56,7 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
   };
 }
 
-/** True if two scenarios are equal in their sparse form, and so give the same run. */
+/** True if two scenarios are equal once their defaults are left out, and so give the same run. */
 export function sameScenario(a: ScenarioDoc, b: ScenarioDoc): boolean {
   return samePlain(toSparse(a), toSparse(b));
 }

@@ -12,8 +12,8 @@ import { LIMITS } from './limits.ts';
  */
 
 /**
- * The delay from a split or leader transfer to its test write, by which PD's request has reached the leader. That depends on the network,
- * so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes.
+ * The delay from a split or leader transfer to the put that probes it (test write), by which PD's request has reached the leader. That
+ * depends on the network, so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes.
  */
 export const TEST_WRITE_DELAY_US = 2_000;
 
@@ -28,8 +28,8 @@ export function takesTestWrite(command: ScenarioCommand | undefined): command is
 }
 
 /**
- * Returns a test write to an unused key at the start of the Region, which is the half that a split gives to the new Region. Undefined if
- * the range has no such key.
+ * Returns the put that probes a split, merge or transfer. It goes to an unused key at the start of the Region, the half that a split gives
+ * to the new Region. Undefined if the range has no such key.
  */
 export function newTestWrite(
   operation: Operation,
@@ -42,7 +42,7 @@ export function newTestWrite(
   return key === undefined ? undefined : { at, do: 'put', key, value: valueFor(operation) };
 }
 
-/** The next test key after `start` that `fits` and that no command uses. The keys count down, so that each sorts before the earlier ones. */
+/** Returns a key `<start>-test<N>` that `fits` and that no command uses. N counts down, so that each key sorts before the earlier ones. */
 export function unusedTestKey(
   start: string,
   commands: Commands,
@@ -64,7 +64,7 @@ export function testWriteOf(operation: ScenarioCommand | undefined, commands: Co
   );
 }
 
-/** The operation that a test write belongs to; undefined for any other command. */
+/** Returns the split, merge or leader transfer that a put was timed to run into; undefined for any other command. */
 export function operationOf(write: ScenarioCommand | undefined, commands: Commands): Operation | undefined {
   if (write?.do !== 'put' || !write.value.startsWith(VALUE_PREFIX)) return undefined;
   return commands.filter(takesTestWrite).findLast((each) => isSentInto(each, write));

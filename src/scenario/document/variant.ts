@@ -11,7 +11,10 @@ import { setPaths } from './set.ts';
 import { whySinkIsUnfit } from './sinks.ts';
 import { toSparse } from './sparse.ts';
 
-/** What a variant of a run changes. The seed and the length stay the same, so that both runs see the same arrivals. */
+/**
+ * The changes that make a variant of a scenario for comparison. The seed and the length stay the same, so that both runs get the same
+ * client requests.
+ */
 export interface VariantChanges {
   /** Field assignments, each as `path=value`. */
   readonly set: readonly string[];

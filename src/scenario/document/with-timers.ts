@@ -68,7 +68,7 @@ function times(value: number, timers: Timers): number {
   return timers === 'real' ? value * TIMERS_FACTOR : value / TIMERS_FACTOR;
 }
 
-/** Scales a duration for the other timers. A nonzero value never becomes 0, which often means "never". */
+/** Scales a duration for a switch between fast and production timers. A nonzero value never becomes 0, which often means "never". */
 function scaled(value: number, timers: Timers, { min, max }: Range = RUN): number {
   if (value === 0) return 0;
   return Math.min(max, Math.max(1, min, Math.round(times(value, timers))));
@@ -134,7 +134,7 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
 }
 
 /**
- * Scales the times of commands. A test write keeps its delay after its operation, since a split or a transfer takes no longer on other
+ * Scales the times of commands. A put that probes a split or transfer keeps its delay after that operation, which takes no longer on other
  * timers.
  */
 function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
@@ -186,7 +186,10 @@ function pdOptionOn({ name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }
   return range === null || us === null ? value : `${scaled(us, timers, range) / US_PER_S}s`;
 }
 
-/** Restores a story's length and hibernation setting after a switch back to fast timers, since production timers could not preserve them. */
+/**
+ * Restores a built-in scenario's length and hibernation setting after a switch back to fast timers, since production timers could not
+ * preserve them.
+ */
 function restored(switched: ScenarioDoc, real: ScenarioDoc): ScenarioDoc {
   const { untilUs, hibernate } = storyRowOf(real.id)?.onFastTimers ?? {};
   const { config } = switched;

@@ -80,8 +80,8 @@ export function cellOf(failure: LayoutFailure, known: FinishedLayoutRuns): Failu
 }
 
 /**
- * Returns which writes are slower after the failure. An application that runs elsewhere for the whole run was slow before it too, so it is
- * also compared with `homeMs`.
+ * Returns which writes are slower after the failure. If the application ran outside its normal zone for the whole run, it was slow before
+ * the failure too, so the latency is also compared with that of the normal zone, `homeMs`.
  */
 function slowerIn(runs: readonly FailureRun[], homeMs: number | null): FailureCell['slower'] {
   const isAbove = (after: number | null, before: number | null) =>

@@ -31,7 +31,7 @@ export interface LayoutFailure {
   readonly places: readonly string[];
   /** The zones of each of `places`. */
   readonly zones: readonly (readonly ZoneId[])[];
-  /** `home` is the application's normal zone, and `from` its zone throughout this run. */
+  /** `home` is the zone in which the application normally runs, and `from` the one that it runs in throughout this failure's run. */
   readonly home: ZoneId;
   readonly from: ZoneId;
 }

@@ -51,7 +51,7 @@ export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
   });
 }
 
-/** True if the scenario comes from an imported cluster. Its stores show that, since a layout's Regions have no real ids. */
+/** True if the scenario was imported from a real cluster. It checks the stores' real ids, since a deployment layout's Regions have none. */
 export function wasPasted({ cluster }: ScenarioDoc): boolean {
   return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
 }

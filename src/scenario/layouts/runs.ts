@@ -30,7 +30,7 @@ export interface LayoutJob {
 /** The result of one run of a layout. `outcome` is as of the time at which an operator would act. */
 export type LayoutJobResult = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
 
-/** The seeds for layout runs: those of the page, and the command line's default. */
+/** The seeds with which deployment layouts are run: always on the page, and by default on the command line. */
 export const LAYOUT_SEEDS = [1, 2, 3] as const;
 
 export const READS_RUN_ID = 'reads';
@@ -38,7 +38,7 @@ export const healthyRunId = (zone: ZoneId): string => `rest:${zone}`;
 
 const THINK_US = 300 * US_PER_MS;
 const ACCOUNTS_EACH = 10;
-/** The write latency that counts as an outage. It is the same for every layout, or a slow link would look like an outage. */
+/** The write latency that counts as an outage. It is the same for every deployment layout, or a slow link would look like an outage. */
 const WAITS_US = 2 * US_PER_S;
 /** The staleness of a layout's stale reads. It exceeds two rounds of the safe ts, so that followers can answer. */
 export const STALENESS_US = 45 * US_PER_S;
@@ -55,7 +55,7 @@ const URGENCY: readonly FailureKind[] = [
   'slow',
 ];
 
-/** Returns the run ids for one seed, the most useful first. `only` limits which failures are included. */
+/** Returns the ids of a deployment layout's runs for one seed, the most useful first. `only` limits which failures are included. */
 export function layoutRunIds(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
   const failures = failuresOf(layout)
     .filter(({ id }) => only?.includes(id) ?? true)
@@ -101,7 +101,7 @@ export function scenarioWithLoad(
   return { ...layout, seed, cluster, workload, untilUs, waitsUs: WAITS_US, rate: 2 };
 }
 
-/** Returns the scenario that measures a leader read and a stale read from each city. It always has a bank, since readers need one. */
+/** Returns the scenario that measures a leader read and a stale read from each city. It always has a bank workload, whose accounts are read. */
 export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>): ScenarioDoc {
   const base = scenarioWithLoad({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
   const readers = citiesOf(layout)

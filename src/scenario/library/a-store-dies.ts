@@ -4,8 +4,8 @@ import { firstLight } from './first-light.ts';
 import { story } from './story.ts';
 
 /**
- * The story of a first visit: a store dies within seconds, leaders move, and nothing is lost. After the script the cluster stays
- * undisturbed. Twelve threads with long pauses give the same load as four fast ones, but some continue while others wait.
+ * The scenario that a first-time visitor sees: a store dies within seconds, leaders move, and nothing is lost. After its commands the
+ * cluster stays undisturbed. Twelve threads with long pauses give the same load as four fast ones, but some continue while others wait.
  */
 export const aStoreDies = story({
   id: 'a-store-dies',

@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** The story of async commit, whose commit ts comes from no timestamp provider. */
+/** The scenario of async commit, whose commit ts is computed from its locks instead of being fetched from PD. */
 export const asyncCommit = story({
   id: 'async-commit',
   title: 'Async commit: committed once all locks are in place',

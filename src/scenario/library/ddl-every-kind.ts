@@ -3,7 +3,7 @@ import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
-/** The story with every kind of schema change once. In a sweep, the nemesis adds more. */
+/** The scenario with every kind of schema change once. In a sweep over seeds, the random fault injector (nemesis) adds more. */
 export const everyDdl = story({
   id: 'ddl-every-kind',
   title: 'Every kind of schema change',

@@ -14,9 +14,12 @@ import type { DesignId } from './designs.ts';
 import { writesRows } from '../workloads/traits.ts';
 import { subjectIdOf } from './subject-of.ts';
 
-/** Returns the design whose buttons, chart and baseline a scenario gets, whether it is a story or a user's own. The first match applies. */
+/**
+ * Returns the published design, such as TiCDC or follower replication, that a scenario is about. It decides the page's buttons, chart and
+ * baseline. The first match applies.
+ */
 export function designOf(scenario: ScenarioDoc | null): DesignId | null {
-  // A hunt's scenario (`drawn-…`) has random features, so they say nothing about what the run is for.
+  // A scenario drawn at random by the search for failures (`drawn-…`) has random features, so they say nothing about what the run is for.
   if (scenario === null || isImported(scenario) || scenario.id.startsWith('drawn-')) return null;
   const { cluster, workload, commands } = scenario;
   if (cluster.streaming !== undefined) return 'partial-checkpoints';
@@ -38,15 +41,15 @@ const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDo
 };
 
 /**
- * Returns the scenario that a design is compared with; null if none is needed. It never stops early, so it lasts as long as the run itself
- * may.
+ * Returns the baseline scenario that a design's run is compared with; null if none is needed. The baseline never stops early, so it lasts
+ * as long as the run itself may.
  */
 export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   const baseline = BASELINES[design](scenario);
   return baseline && { ...baseline, stopOnViolation: false, stopWhenDrained: false };
 }
 
-/** The headline metric on each design's card. */
+/** The headline metric with which the page presents each published design. */
 export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
@@ -55,7 +58,10 @@ export const HEADLINE_FIGURES: Readonly<Record<DesignId, PlottedId>> = {
   'follower-replication': 'crossZoneBytes',
 };
 
-/** Returns the scenario that a design's card compares it with. Compared with no CDC at all, RawKV CDC would differ only by assumed costs. */
+/**
+ * Returns the baseline for a design's headline metric. RawKV CDC gets a special one, since compared with no CDC at all it would differ only
+ * by assumed costs.
+ */
 export function cardBaselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);
 }

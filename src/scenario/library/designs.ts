@@ -86,7 +86,7 @@ export type DesignId = keyof typeof DESIGNS;
 
 export const DESIGN_IDS = Object.keys(DESIGNS) as readonly DesignId[];
 
-/** The design that lists a story; undefined for any other document. */
+/** Returns the published design that lists a built-in scenario; undefined for any other scenario. */
 export function designOfStory(story: string): DesignId | undefined {
   return DESIGN_IDS.find((id) => DESIGNS[id].stories.some((each) => each === story));
 }

@@ -3,18 +3,18 @@ import type { PathId } from './paths.ts';
 type Place = readonly [step: number, stop: number];
 
 /**
- * A chapter of the course up to release 0.5, and where a learning path now teaches each of its parts. Saved links and progress still name
+ * A chapter of the built-in course up to release 0.5, and which lessons now teach each of its parts. Saved links and progress still name
  * chapters.
  */
 interface FormerChapter {
   readonly id: string;
   readonly design: PathId;
   readonly watch: readonly [Place, ...Place[]];
-  /** The step of the path that now has the chapter's question. */
+  /** The number of the lesson that now has the former chapter's quiz question. */
   readonly predict: number;
   readonly do: Place;
   readonly break: Place;
-  /** The steps of the path that count as finished if the chapter was. */
+  /** The numbers of the lessons that count as finished if the former chapter was. */
   readonly covers: readonly number[];
 }
 

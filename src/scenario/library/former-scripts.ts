@@ -3,8 +3,8 @@ import { TIMERS_FACTOR } from '../../model/timers.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 
 /**
- * The steps that each story's script had in any build of 0.1.0: an action, then its moments in milliseconds. Links of that release do
- * not say which commands were clicks. Later links do, so this table never changes.
+ * The commands that each built-in scenario had in any build of 0.1.0: an action, then its times in milliseconds. Links of that release do
+ * not say which commands a user added. Later links do, so this table never changes.
  */
 const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
   'a-store-dies': 'kill 3750, restart 7000',

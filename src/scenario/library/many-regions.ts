@@ -4,8 +4,8 @@ import type { ClusterSpec } from '../document/document.ts';
 import { story } from './story.ts';
 
 /**
- * Stories with clusters of production size. The protocols are the same, but a viewer now sees patterns instead of single cells, which is
- * why the map draws replicas as marks.
+ * Scenarios with clusters of production size. The protocols are the same, but a viewer sees patterns instead of single replicas, so the
+ * page draws replicas as small marks.
  */
 
 const ZONES = ['az-1', 'az-2', 'az-3'];
@@ -77,7 +77,7 @@ export const large = story({
   rate: 0.2,
 });
 
-/** The story with a thousand Regions, which the map draws as marks. Idle Regions hibernate, which makes that many possible. */
+/** The scenario with a thousand Regions, which the page draws as small marks. Idle Regions hibernate, which makes that many possible. */
 export const huge = story({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',

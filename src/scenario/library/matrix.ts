@@ -11,7 +11,7 @@ import { FOUR_ZONES, story } from './story.ts';
  * to watch; `--set workload.threads=400 --set workload.keys=1000` gives the full size.
  */
 
-/** When the first put is sent. */
+/** When the RawKV CDC test cases send their first put. */
 export const LOAD_STARTS_US = 600 * US_PER_MS;
 
 export type CounterSpec = Extract<WorkloadSpec, { kind: 'counter' }>;
@@ -37,7 +37,10 @@ export const MATRIX_CONFIG: SystemConfig = {
 
 export const MATRIX_CHANGEFEED: ChangefeedSpec = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
 
-/** The cluster of cases 1 and 2: one PD, one store, one capture, and a downstream cluster of one PD and one store (T1, T2). */
+/**
+ * The cluster of the RawKV CDC test cases 1 and 2: one PD, one store, one capture, and a downstream cluster of one PD and one store (T1,
+ * T2).
+ */
 export const SINGLE_STORE: Partial<ClusterSpec> = {
   azs: [
     { id: 'az-1', name: 'AZ 1' },
@@ -50,7 +53,7 @@ export const SINGLE_STORE: Partial<ClusterSpec> = {
   changefeeds: [MATRIX_CHANGEFEED],
 };
 
-/** The cluster of case 3: one PD, three stores, one capture (T3). */
+/** The cluster of the RawKV CDC test case 3: one PD, three stores, one capture (T3). */
 export const THREE_STORES: Partial<ClusterSpec> = {
   azs: FOUR_ZONES,
   captures: [{ az: 'az-1' }],
@@ -61,7 +64,7 @@ export const THREE_STORES: Partial<ClusterSpec> = {
 /** Split keys for eight initial Regions, so that merges and leader transfers are possible from the start. */
 export const EIGHT_REGION_SPLIT_KEYS: readonly string[] = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
 
-/** A repeat count that outlasts any workload. The engine stops the churn when the workloads have finished. */
+/** A number of repeated splits, merges or transfers that outlasts any workload. The engine stops repeating when the workloads have finished. */
 const CHURN_UNTIL_DONE = 10_000;
 
 /** Repeats an operation from shortly after the first writes until the workload has finished, whatever its size. */
@@ -76,7 +79,8 @@ export function matrixCase(
     seed: 1,
     config: MATRIX_CONFIG,
     workload: [MATRIX_WORKLOAD],
-    // The full size takes under two minutes of simulated time; the rest is room for recovery from churn.
+    // At full size a test case takes under two minutes of simulated time; the rest is room to recover from the repeated splits, merges or
+    // transfers.
     untilUs: 1_200 * US_PER_S,
     stopWhenDrained: true,
     rate: 0.1,

@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
-/** When the workload ends. By then a nemesis has injected its faults, and healed them all. */
+/** When the workload ends. By then the random fault injector (nemesis) has injected its faults, and healed them all. */
 const LOAD_US = 30 * US_PER_S;
 
 /**

@@ -9,15 +9,16 @@ import { wasInScript } from './former-scripts.ts';
 import { libraryDoc } from './index.ts';
 
 /**
- * Returns the run that a document's captions were written for: the library story if the captions are that story's, otherwise the document
- * without the commands at the indexes `clicks`. A file, or a link without a release, does not list its clicks, so they are inferred.
+ * Returns the scenario that a document's captions were written for: the built-in one if they are its captions, otherwise the document
+ * without the commands that a user added (`clicks`, by index). A file, or a link without a release, does not list those, so they are
+ * inferred.
  */
 export function originalOf(scenario: ScenarioDoc, clicks?: readonly number[]): OriginalScenario {
   const story = storyOf(withCurrentWording(scenario));
   const clicked = new Set(clicks ?? (story === null ? [] : inferredClicks(scenario, story)));
   const script = scenario.commands.filter((_, index) => !clicked.has(index));
   if (story === null) return clicked.size === 0 ? scenario : { ...scenario, commands: script };
-  // The script also lists the commands that a click has dropped, since undo can bring them back.
+  // `script` also lists the built-in commands that a user's action has dropped, since undo can bring them back.
   const dropped = story.commands.filter(isNotIn(scenario.commands));
   return { ...story, script: [...script, ...dropped] };
 }
@@ -34,8 +35,8 @@ function storyOf(scenario: ScenarioDoc): ScenarioDoc | null {
   const { timers } = timersOf(scenario);
   if (timers === timersOf(story).timers) return hasCaptionsOf(story) ? story : null;
   const switched = withTimers(story, timers);
-  // The original keeps the story's timers, so that its captions are recognised as not fitting this run. It lists the script under both
-  // timers, so that no scripted command is mistaken for a click.
+  // The original scenario keeps its own timers, so that its captions are recognised as not fitting this run. It lists its commands under
+  // both sets of timers, so that none is mistaken for one that a user added.
   return [story, switched].some(hasCaptionsOf)
     ? { ...story, commands: [...story.commands, ...switched.commands] }
     : null;

@@ -33,8 +33,8 @@ export function questionAt(place: PathStepRef): Question | undefined {
 }
 
 /**
- * Returns the scenario of a path's step, with its stops as captions; null if there is no such step. The Result step keeps its story's own
- * captions.
+ * Returns the scenario of a lesson, with the lesson's captions; null if there is no such lesson. The lesson that shows a design's result
+ * keeps its scenario's own captions.
  */
 export function stepRun(place: PathStepRef): ScenarioDoc | null {
   const step = stepAt(place);

@@ -5,11 +5,11 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
 
 /**
- * The parts that the stories of named transactions share. Those transactions use their own bank, so that the workload never conflicts with
- * them on any seed.
+ * The parts shared by the scenarios whose commands run transactions with `txnBegin`. Those transactions use their own bank, so that the
+ * workload never conflicts with them on any seed.
  */
 
-/** The client that runs the named transactions, so that captions can tell its records from the workload's. */
+/** The client that runs the transactions begun with `txnBegin`, so that captions can tell its trace records from the workload's. */
 export const SCRIPTED_CLIENT = 'client-2';
 
 export const seconds = (count: number): number => Math.round(count * US_PER_S);

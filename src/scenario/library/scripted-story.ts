@@ -5,8 +5,8 @@ import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
 /**
- * The light workload of a drill. A drill is a short scripted story on an upstream cluster alone: three stores in three zones, and two
- * Regions split at `m` (Region 1 before it, led from store 1; Region 2 after it, led from store 2).
+ * The light workload of the short scenarios that `scriptedStory` builds. By default they have only an upstream cluster: three stores in
+ * three zones, and two Regions split at `m` (Region 1 before it, led from store 1; Region 2 after it, led from store 2).
  */
 export const SCRIPTED_STORY_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
   kind: 'mixed',

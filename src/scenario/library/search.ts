@@ -12,7 +12,7 @@ import { bugsOf } from './known-bugs.ts';
 import { hasWordPrefix, hasSimilarWord, hasWholeWord, searchable, wordsOf } from './text-match.ts';
 import type { Searchable } from './text-match.ts';
 
-/** The search for stories that the gallery, the palette and `raftide list WORDS` share. */
+/** A result of the search for built-in scenarios, which the gallery, the command palette and `raftide list WORDS` share. */
 
 export interface StoryMatch extends StoryListing {
   readonly story: ScenarioDoc;

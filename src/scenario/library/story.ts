@@ -3,7 +3,7 @@ import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaul
 import { defaultHandshakes } from '../document/dependent-defaults.ts';
 import type { StoryId } from './catalogue.ts';
 
-/** A scenario whose id is known to the compiler: by default, an id with a row in the catalogue. */
+/** A scenario whose id is known to the compiler: by default, the id of a built-in scenario. */
 export type Story<Id extends string = StoryId> = ScenarioDoc & { readonly id: Id };
 
 /** The fields that a story must or may give; the rest get their defaults. */
@@ -27,7 +27,7 @@ export function story(parts: StoryParts): Story {
   return scenarioOf(parts);
 }
 
-/** A complete scenario from the parts that differ from the defaults. Benchmarks and the builder give it ids of their own. */
+/** Builds a complete scenario from the parts that differ from the defaults. Benchmarks and the scenario editor give it ids of their own. */
 export function scenarioOf<Id extends string>(parts: StoryParts<Id>): Story<Id> {
   const { id, cluster, ...rest } = parts;
   return {

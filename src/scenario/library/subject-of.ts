@@ -3,7 +3,10 @@ import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { storyRowOf, type SubjectId } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
-/** Returns a scenario's subject, which chooses its picture: the one that the catalogue declares, or else a guess from its contents. */
+/**
+ * Returns what a scenario is about, which chooses the picture that the page draws: as the catalogue declares it, or else guessed from its
+ * contents.
+ */
 export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
   return declaredSubjectOf(scenario) ?? guessed(scenario);
 }
@@ -12,7 +15,10 @@ export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId 
   return storyRowOf(basedOn)?.subject;
 }
 
-/** Keeps an edited story's subject, unless the edit removes what the subject's picture draws, or gives a plain cluster a picture. */
+/**
+ * Lets an edited built-in scenario keep its picture, unless the edit removes what that picture draws, or makes a plain cluster call for a
+ * special picture.
+ */
 export function withSubjectKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
   const is = subjectIdOf(before);
   const isKept =
@@ -36,7 +42,7 @@ function hasTarget({ sink = '' }: ChangefeedSpec): boolean {
 function guessed(scenario: ScenarioDoc): SubjectId {
   const { workload, cluster, config } = scenario;
   if (cluster.streaming !== undefined) return 'views';
-  // A hunt's scenario has a random replication mode, which says nothing about what the run is for.
+  // A scenario drawn at random by the search for failures has a random replication mode, which says nothing about what the run is for.
   if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
   if (isAboutCaptures(scenario)) return 'spans';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';

@@ -3,7 +3,7 @@ import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { MATRIX_CHANGEFEED, MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
-/** The story with the workload that the RawKV CDC prototype was measured with, slowed to a pace that the page can follow. */
+/** The scenario with the workload that the RawKV CDC prototype was measured with, slowed to a pace that the page can follow. */
 export const ycsbA = story({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',

@@ -30,7 +30,7 @@ export type Address =
   | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathStepRef)
   | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
-  /** A hunt for a violation. Without a rule, it searches random scenarios. */
+  /** The screen that searches for a run that violates a check. Without a `rule` to switch off, it searches random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
 
 interface RunAddress {
@@ -127,7 +127,7 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
-/** Resolves a link to a chapter of the former course to the stop or question that replaced it. */
+/** Resolves a link to a chapter of the former course to the lesson's caption or quiz question that replaced it. */
 function readChapter(path: string, params: Route['params']): Result<Address> {
   const chapter = FORMER_CHAPTERS[Number(path) - 1];
   if (chapter === undefined)
@@ -170,7 +170,10 @@ function withStory(address: Address, expected: string): Result<Address> {
   return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
 }
 
-/** The scenario of a run or of a built-in lesson, or the story of a hunt's rule. Null for any other address. */
+/**
+ * Returns the scenario that a parsed URL opens: a run's, a lesson's, or that of the rule in a search for violations. Null for any other
+ * URL.
+ */
 export function scenarioAt(address: Address): ScenarioDoc | null {
   if (address.kind === 'run') return address.scenario;
   if (address.kind === 'path') return stepRun(address);

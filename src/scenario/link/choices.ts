@@ -8,17 +8,17 @@ import { LIMITS } from '../document/limits.ts';
 import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
 
 /**
- * A visitor's display choices for a run. Links, the history, lessons and every rebuild keep them all, and another story starts without
- * them. A choice may name something that the run lacks, so the code that draws it falls back to the default.
+ * A user's display choices for a run. They survive links, the browser's history, lessons and recomputing the run, but not opening another
+ * scenario. A choice may name something that the run lacks, so the code that draws it falls back to the default.
  */
 export interface Choices {
-  /** The view that the stage shows. A story or a lesson may have its own default. */
+  /** The view that the cluster drawing shows. A scenario or a lesson may have its own default. */
   readonly stageView: StageView;
-  /** The changefeed that the stage shows; null for the first. */
+  /** The changefeed that the cluster drawing shows; null for the first. */
   readonly changefeed: string | null;
-  /** The Region whose log the visitor has opened. */
+  /** The Region whose Raft log the user has opened. */
   readonly pinnedLog: RegionId | null;
-  /** The reader whose zone the resolved-ts view (tide) shows; null for the first reader that makes stale reads. */
+  /** The read client whose zone the chart of resolved ts by key shows; null for the first that makes stale reads. */
   readonly reader: string | null;
   /** The zone whose stores are listed, if there are too many stores to list all. */
   readonly openZone: string | null;
@@ -95,7 +95,7 @@ const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) =>
 export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choices;
 
 /**
- * Returns the choices of a viewpoint or of the page's state that differ from the defaults. Unless `usualView` is given, every stage view
+ * Returns the display choices that differ from the defaults. Unless `usualView` names the default view of the cluster drawing, every view
  * counts as chosen.
  */
 export function nonDefaultChoices(source: Partial<Choices>, usualView?: StageView): PartialChoices {
@@ -106,7 +106,7 @@ export function nonDefaultChoices(source: Partial<Choices>, usualView?: StageVie
   );
 }
 
-/** Parses one link parameter as a choice; null if it is not one, or its value is malformed. */
+/** Parses one link parameter as a display choice; null if it is not one, or its value is malformed. */
 export function readChoice(param: string, text: string): PartialChoices | null {
   const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
   const value = key && CHOICES[key].read(text);

@@ -51,15 +51,18 @@ export interface DecodedLink {
 }
 
 export interface LinkOptions {
-  /** True to name this release in the link. Such a link lists all of its sender's clicks, so without `clicks` there are none. */
+  /** True to name this release in the link. Such a link lists all commands that its sender added, so without `clicks` there are none. */
   readonly release?: boolean;
-  /** True to put `clicks` and `r` inside a document's payload. Scripts match the output of `raftide url`, which has never ended with them. */
+  /**
+   * True to put the parameters `clicks` and `r` inside a link's payload instead of its query. Scripts match the output of `raftide url`,
+   * which has never ended with them.
+   */
   readonly packsOrigin?: boolean;
 }
 
 const SUM_HEAD = '{"sum":"';
 const SUM_DIGITS = 8;
-/** Placeholder for an `fp` that is not text. It is too short to parse as a `LinkFingerprint`. */
+/** Placeholder for a link's fingerprint field `fp` if it is not text. It is too short to parse as a `LinkFingerprint`. */
 const INVALID_PRINT = '?';
 
 /** Returns the link of a run from `#` on, without any secret. Fails if the run does not fit into a link. */
@@ -69,7 +72,7 @@ export async function encodeLink(
   print: LinkFingerprint | null = null,
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
-  // The release parameter comes last, so that a truncated link does not claim to list all clicks.
+  // The release parameter comes last, so that a truncated link does not claim to list all commands that its sender added.
   const named = release ? [`r=${RELEASE}`] : [];
   const story = libraryDoc(scenario.id);
   const fp = print === null || print.steps === 0 ? '' : formatLinkFingerprint(print, seededId(scenario));
@@ -169,7 +172,10 @@ function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSec
   return dropped.length === 0 ? {} : { droppedSecrets: dropped };
 }
 
-/** Derives a link's origin from its fingerprint `fp`, which is null for an edited run's link from before links had fingerprints. */
+/**
+ * Derives what a link says about its sender's run from its fingerprint `fp`, which is null for an edited run's link from before links had
+ * fingerprints.
+ */
 function originOf(
   fp: string | null,
   scenario: ScenarioDoc,
@@ -331,7 +337,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
 }
 
 /**
- * Validates the fields of a viewpoint from an untrusted caller. Each must survive a round trip through its link parameter, so the link
+ * Validates a link's display state from an untrusted caller. Each field must survive a round trip through its link parameter, so the link
  * parser is the only validator. A field that writes no parameter, such as an empty list or an unknown field, is dropped.
  */
 export function checkViewpoint({
@@ -353,7 +359,7 @@ export function checkViewpoint({
   return ok(viewpoint);
 }
 
-/** Writes a viewpoint as link parameters and parses them again; null if either fails. */
+/** Writes a link's display state as parameters and parses them again; null if either fails. */
 function readBack(viewpoint: Viewpoint): Viewpoint | null {
   try {
     const read = readParams(splitParams(viewpointParams(viewpoint).join('&')));

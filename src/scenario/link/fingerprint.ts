@@ -10,7 +10,7 @@ import { digitChar, digitOf } from './base64url.ts';
  *    0 ┼┼─┼──┼───┼────┼─────┼──────┼ … ┼ the last step
  */
 export interface LinkFingerprint {
-  /** The time of the last digit, in steps of {@link FINGERPRINT_STEP_US}; 0 for a run that has hardly begun. */
+  /** The time of the link fingerprint's last digit, in steps of {@link FINGERPRINT_STEP_US}; 0 for a run that has hardly begun. */
   readonly steps: number;
   /** The fingerprint digits, from 0 to 63, one for each of {@link fingerprintSteps}. */
   readonly digits: readonly number[];

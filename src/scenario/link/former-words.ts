@@ -86,8 +86,8 @@ export const FORMER_TEXT_CHECKSUMS: Readonly<Record<string, readonly string[]>> 
 };
 
 /**
- * The `captionTimingChecksum` checksums of the captions that stories had in earlier releases, on both timers. Whoever moves or adds a caption adds the
- * old checksums here.
+ * The `captionTimingChecksum` values that built-in scenarios had in earlier releases, on both sets of timers. Whoever moves or adds a
+ * caption adds the old checksums here.
  */
 export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
   'rawkv-case-3-1-split': ['ab06211b'],

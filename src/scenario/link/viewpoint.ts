@@ -3,7 +3,10 @@ import type { SimTime } from '../../model/time.ts';
 import type { PartialChoices } from './choices.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 
-/** The values of a link's `look=`: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
+/**
+ * The page modes, a link's `look=`: the panel of tools is closed (`story`) or open (`instruments`), or the run pauses at each caption
+ * (`lesson`).
+ */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;
 export type Look = (typeof LOOKS)[number];
 
@@ -11,7 +14,7 @@ export function isLook(text: string | null): text is Look {
   return LOOKS.some((look) => look === text);
 }
 
-/** The tools of the dock, in the order of their tabs. */
+/** The tools in the panel below the cluster drawing, in the order of their tabs. */
 export const TOOLS = [
   'checks',
   'log',
@@ -33,24 +36,24 @@ export function isTool(text: string | null): text is ToolId {
 
 /** The display state that a link carries besides the run, such as the time, the selection and the tool. */
 export interface Viewpoint extends PartialChoices {
-  /** The time of the playhead; null for the beginning. */
+  /** The simulated time at which the link opens; null for the beginning. */
   readonly at: SimTime | null;
   /** The selected entity; null if nothing is selected. */
   readonly selection: EntityRef | null;
   /** The changes of a variant that the run is compared with, such as `--off R-SORT`; absent if nothing is compared. */
   readonly versus?: string;
-  /** The trade-off that the chart shows: flags of `raftide vary`, or '' for the story's default dial. */
+  /** The trade-off that the chart shows: flags of `raftide vary`, or '' for the scenario's predefined one. */
   readonly vary?: string;
-  /** The point of the trade-off that the stage shows, such as `own:5ms`. */
+  /** The point of the trade-off chart whose run is shown, such as `own:5ms`. */
   readonly point?: string;
-  /** How the run is presented. If absent, the dock is closed unless `tool` or `versus` opens it. */
+  /** The page mode. If absent, the panel of tools is closed unless `tool` or `versus` opens it. */
   readonly look?: Look;
   readonly tool?: ToolId;
-  /** The number of the lesson's stop, from 1. */
+  /** The number of the caption at which the lesson pauses, from 1. */
   readonly stop?: number;
   /** The rule with and without which the run is shown side by side. For {@link WHY_IT_BROKE}, the run is shown with whatever broke it. */
   readonly brokenRule?: string;
-  /** Opens the run in the builder (`edit`) or in a hunt. */
+  /** Opens the run in the scenario editor (`edit`) or in the search for violations (`hunt`). */
   readonly opens?: 'edit' | 'hunt';
   /** The indexes of the commands that the link's sender added. If absent, they are inferred from the story's script. */
   readonly clicks?: readonly number[];

@@ -7,7 +7,10 @@ import type { Figure } from './rows.ts';
 
 /** Experiments that were run on a real cluster for this project. docs/validation.md#measured-beside-simulated has the method. */
 
-/** How far the real median may lie outside the seeds' range: a margin, or a share of their median if that is more. */
+/**
+ * How far the real cluster's median may lie outside the range of the simulated values: a margin, or a share of their median if that is
+ * more.
+ */
 const TOLERANCES = { steady: [0.2, 0.1], event: [1, 0.15] } as const;
 
 export interface MeasuredRow extends Experiment {
@@ -17,7 +20,7 @@ export interface MeasuredRow extends Experiment {
   readonly real: readonly number[];
   /** The simulated value for each seed in release 0.4.0, written down before the first real run. Never record these again. */
   readonly predicted: readonly number[];
-  /** What the model lacked, if the prediction was wrong and today's runs agree. */
+  /** What the simulation lacked, if its prediction was wrong and today's runs agree with the real cluster. */
   readonly corrected?: string;
   /** Why the current simulation disagrees with the real cluster; absent if it agrees. */
   readonly differs?: string;

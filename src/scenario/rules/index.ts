@@ -195,13 +195,13 @@ export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   return onNow.length === 0 ? { off: offNow } : { off: offNow, on: onNow };
 }
 
-/** True if the story is timed so that a rule decides its outcome. On other timers that race may not happen. */
+/** True if a built-in scenario is the one that demonstrates some protocol rule. */
 export function storyShowsRule(story: string): boolean {
   return story !== '' && RULES.some((entry) => entry.story === story);
 }
 
-/** Rules whose absence a check can notice. */
+/** The protocol rules whose absence an invariant check can notice. */
 export const GUARDED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
 
-/** The rules that have a story which fails without them. */
+/** The protocol rules that have a built-in scenario which fails without them. */
 export const BREAKABLE_RULES: readonly RuleSpec[] = GUARDED_RULES.filter(({ story }) => story !== '');

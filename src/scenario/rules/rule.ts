@@ -1,7 +1,7 @@
 import type { ScenarioCommand } from '../document/document.ts';
 import type { StoryId } from '../library/catalogue.ts';
 
-/** Parts of the system that most scenarios lack. */
+/** Optional parts of the system that some protocol rules need, and most scenarios lack. */
 export type Feature = 'hlc' | 'relay' | 'readers' | 'redo' | 'syncpoints';
 
 /**
@@ -20,13 +20,13 @@ export interface RuleSpec {
   /** Another story that fails without the rule, and shows a real bug that no other story shows. */
   readonly alsoIn?: StoryId;
   /**
-   * The settings that the story needs to show the rule, written as for `--set`. They model a flaw that exists whether the rule holds or
-   * not.
+   * The settings that the rule's built-in scenario needs to demonstrate it, written as for `--set`. They model a flaw that exists whether
+   * the rule holds or not.
    */
   readonly given?: readonly string[];
   /** The rule applies only in a scenario that has this feature. */
   readonly needs?: Feature;
-  /** Commands that the page's "Now break it" adds to both runs of the story, so that the violation has a visible consequence. */
+  /** Commands that the page's "Now break it" adds to the runs with and without the rule, so that the violation has a visible consequence. */
   readonly provoke?: readonly ScenarioCommand[];
   /**
    * The rule's default state. Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only if `rules.on`
@@ -43,13 +43,13 @@ export const rule = (
   story: RuleSpec['story'] = '',
 ): RuleSpec => ({ id, words, guards, source, story, initially: 'on' });
 
-/** Defines a rule that matters only in a system with another flaw, which the settings `given` add to its story. */
+/** Defines a protocol rule that matters only in a system with another flaw, which the settings `given` add to the rule's scenario. */
 export const ruleWithSettings = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   given,
 });
 
-/** Defines a rule whose story shows no visible harm until the commands `provoke` are added. */
+/** Defines a protocol rule whose absence has no visible consequence in its scenario until the commands `provoke` are added. */
 export const ruleWithCommands = (
   provoke: readonly ScenarioCommand[],
   ...entry: Parameters<typeof rule>

@@ -9,8 +9,8 @@ import type { StoryId } from '../library/catalogue.ts';
 import { libraryDoc } from '../library/index.ts';
 
 /**
- * A predefined trade-off experiment of a story, shown as a slider. The story's protocol page has the arithmetic, which
- * `tests/figures/dials.test.ts` checks.
+ * A predefined trade-off of a built-in scenario: one setting at several values, shown as a slider. The scenario's protocol page has the
+ * arithmetic, which `tests/figures/dials.test.ts` checks.
  */
 export interface Dial {
   readonly over: readonly string[];
@@ -20,12 +20,12 @@ export interface Dial {
   /** Returns the text to assign to each path in `over` for a value; by default the value itself. */
   readonly textsOf?: (value: string) => readonly string[];
   readonly opensOn: string;
-  /** A time in the run at which the stage shows the setting's effect. */
+  /** A time in the run at which the cluster drawing shows the effect of the varied setting. */
   readonly showsAt: SimTime;
   readonly figures: FigurePair;
-  /** Adapts the story so that it is a fair experiment for all values. */
+  /** Adapts the scenario so that it is a fair experiment for all values of the varied setting. */
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
-  /** The runs to compare with. If absent, the default baseline is used. */
+  /** The runs that a trade-off's own curve is compared with. If absent, the default baseline is used. */
   readonly alternatives?: Alternatives;
 }
 
@@ -37,7 +37,7 @@ const ZONES = ['az-1', 'az-2', 'az-3'];
 
 export const ETCD_PAUSE_US = 1_200_000;
 
-/** How much later the undo story's commands come: time for two syncpoints of the longest interval. */
+/** How much later the commands of the undo scenario come in its trade-off: time for two syncpoints of the longest interval. */
 const UNDO_DELAY_US = 20 * US_PER_S;
 
 const loadUntil = ({ workload }: ScenarioDoc, endAtUs: SimTime) =>

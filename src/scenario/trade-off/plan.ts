@@ -22,7 +22,7 @@ import { setPathsFittingLease, withPathHint } from './fields.ts';
 import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
 import { isTestWrite } from '../document/test-write.ts';
 
-/** The plan of a trade-off: its points and their runs, all validated. */
+/** The plan of a trade-off chart, which varies a setting: its points and their runs, all validated. */
 export interface VaryPlan {
   readonly scenario: string;
   readonly request: VaryRequest;
@@ -46,11 +46,11 @@ export interface VaryPlan {
 export interface PlannedPoint {
   readonly value: string;
   readonly line: CurveKind;
-  /** One of the plan's `runs`. */
+  /** The scenario that this point of the trade-off chart runs, one of the plan's `runs`. */
   readonly run: ScenarioDoc;
   /** The index of the point's streaming cluster; 0 without any. */
   readonly stream: number;
-  /** The indexes of the visitor's commands in the point's run. */
+  /** The indexes of the commands that the user added, in the run of this chart point. */
   readonly clicks: readonly number[];
 }
 
@@ -152,8 +152,8 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
 }
 
 /**
- * Builds the runs of a story's dial. Commands that a visitor added keep their times, and do not count in the command indexes of the dial's
- * paths.
+ * Builds the runs of a scenario's predefined trade-off. Commands that a user added keep their times, and do not count in the command
+ * indexes of the varied paths.
  */
 function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
@@ -249,7 +249,10 @@ function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: Scenario
   return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
 }
 
-/** Returns the baseline of the run's design. Here it is a whole run of its own, so it stops under the same conditions as that run. */
+/**
+ * Returns the baseline of the published design that a scenario is about. In a trade-off it is a whole run of its own, so it stops under the
+ * same conditions as the scenario.
+ */
 function designBaseline(own: ScenarioDoc): ScenarioDoc | null {
   const design = designOf(own);
   const baseline = design && baselineOf(design, own);
@@ -276,7 +279,7 @@ export function defaultFigures(scenario: ScenarioDoc): FigurePair {
   return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
 }
 
-/** Returns a point's name as in a link, such as `own:5ms`. */
+/** Returns the name of a trade-off chart's point as in a link, such as `own:5ms`. */
 export function nameOfPoint({ line, value }: Pick<PlannedPoint, 'line' | 'value'>): string {
   return `${line}:${value}`;
 }

@@ -42,8 +42,8 @@ export function resultOfPoint(plan: VaryPlan, answers: PlanResults, point: Plann
 }
 
 /**
- * True if a point escapes RawKV's delays while others on its curve do not. Without raw keys the delays apply only to non-default values,
- * which puts a dent in the curve.
+ * True if RawKV's delays do not apply to a trade-off point while they do to others on its curve. Without raw keys the delays apply only to
+ * non-default values, which puts a dent in the curve.
  */
 function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolean {
   const own = rawDelaysOf(run);

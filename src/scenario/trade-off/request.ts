@@ -10,7 +10,7 @@ import { fieldText, isTime } from './fields.ts';
 
 /** A request for a trade-off, as given by the flags of `raftide vary`. */
 export interface VaryRequest {
-  /** Value lists such as `workload.threads=1,2,4`, which are varied together. Without any, the story's predefined dial is used. */
+  /** Value lists such as `workload.threads=1,2,4`, which are varied together. Without any, the scenario's predefined trade-off is used. */
   readonly over: readonly string[];
   readonly against?: string | undefined;
   readonly figures?: string | undefined;
@@ -68,7 +68,7 @@ export function readLists(over: readonly string[]): Result<readonly ValueList[]>
       );
     const typed = splitValues(text.slice(text.indexOf('=') + 1));
     const given = typed.map((value) => value.trim());
-    // A later list with a single value gives it to every run.
+    // An `--over` list after the first may have a single value, which then applies to every run.
     const values = given.length === 1 ? (lists[0]?.values.flatMap(() => given) ?? given) : given;
     const [first = { path, values }] = lists;
     if (values.length < 2 || values.length > VALUES_MAX)

@@ -8,8 +8,8 @@ import type { ReadsWorkload } from './reads.ts';
 const LIGHT = { id: 'light', threads: 4, startAtUs: 0, endAtUs: 0, thinkUs: 100 * US_PER_MS };
 
 /**
- * Returns the ids of the workloads that go on in a continued run. A burst of writes, which lasts less than half as long as the longest,
- * counts as part of the script.
+ * Returns the ids of the workloads that go on when a run is continued past its end. A write workload that lasts less than half as long as
+ * the longest counts as a one-off burst, and does not go on.
  */
 export function steadyWorkloadsOf(scenario: ScenarioDoc): string[] {
   const writers = scenario.workload.filter((spec) => !onlyReads(spec));

@@ -55,12 +55,12 @@ export function hasReaders({ workload }: Workloads): boolean {
   return workload.some(({ kind }) => kind === 'reads');
 }
 
-/** Returns the workloads other than readers, which share the ordinary clients. */
+/** Returns the workloads other than `reads` workloads. They share the ordinary client processes. */
 export function withoutReaders({ workload }: Workloads): Exclude<WorkloadSpec, ReadsWorkload>[] {
   return workload.filter((spec) => spec.kind !== 'reads');
 }
 
-/** Returns the first upstream bank workload, which is the one that readers read. */
+/** Returns the first upstream bank workload, whose accounts the `reads` workloads read. */
 export function firstBank({ workload }: Workloads): BankWorkload | undefined {
   return workload.filter((spec) => spec.kind === 'bank').find(runsUpstream);
 }

@@ -39,7 +39,7 @@ export type CaptureViolations = {
     state: SubscriptionState,
   ];
 
-  /** `agreedAt` is −1 if a majority never agreed. */
+  /** The violation that a resolved ts was published without a majority confirming the leader. `agreedAt` is −1 if a majority never agreed. */
   'resolved-ts-quorum.no-majority': [
     region: RegionId,
     store: StoreId,
@@ -99,7 +99,7 @@ export type CaptureViolations = {
     safePoint: Ts,
   ];
 
-  /** `more` is the number of other keys that also differ. */
+  /** The violation that a restored backup lacks a key's version downstream. */
   'downstream-equality.not-restored': [backupTs: Ts, key: string, ts: Ts];
   'store-id.outdated': [region: RegionId, capture: ProcessId, gone: ProcessId, store: StoreId];
   'no-loop.came-back': [key: string, copiedTs: Ts, ts: Ts];
@@ -111,7 +111,7 @@ export type CaptureViolations = {
   'watermark-order.went-back': [changefeed: ChangefeedId, watermark: string, before: Ts, now: Ts];
   'point-in-time.schema': [upstreamTs: Ts, verb: string, table: string, ts: Ts];
   'point-in-time.differs': [upstreamTs: Ts, key: string, more: number];
-  /** `more` is the number of other keys that are also missing. */
+  /** The violation that a target lacks a change below the checkpoint. `more` is the number of other keys that are also missing. */
   'target-completeness.lacks': [changefeed: ChangefeedId, checkpoint: Ts, key: string, ts: Ts, more: number];
   'checkpoint-soundness.lacks': [
     changefeed: ChangefeedId,

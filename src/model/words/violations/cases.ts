@@ -2,7 +2,7 @@ import type { ViolationStatement } from './index.ts';
 
 type ViolationId = ViolationStatement[0];
 
-/** The violation statements by id. It is a lookup because with `Extract` the compiler would test every kind of violation at each row. */
+/** The types of violation messages by id. It is a lookup because with `Extract` the compiler would test every kind of violation at each use. */
 type ViolationsById = { [Says in ViolationStatement as Says[0]]: Says };
 
 /** One row of a lookup table that maps some kinds of violation to a value. */
@@ -11,7 +11,7 @@ export interface ViolationCase<T> {
   readonly answer: (says: never) => T;
 }
 
-/** Builds a table row for the violations in `ids`. `answer` receives such a violation with its parameter types. */
+/** Builds a lookup table's row for the violations in `ids`. `answer` receives such a violation with its parameter types. */
 export function violationCase<Id extends ViolationId, T>(
   ids: readonly Id[],
   answer: (says: ViolationsById[Id]) => T,

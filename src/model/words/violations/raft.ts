@@ -3,7 +3,7 @@ import type { WordsFor } from '../statement.ts';
 
 /** Messages for the violations that the Raft checks find. `entry` is a log index. */
 export type RaftViolations = {
-  /** `panic` is what the process logs when it gives up. */
+  /** The violation that a process panicked over its Raft log. `panic` is the message that it logged. */
   'log-kept': [process: ProcessId, panic: string];
 
   'election-safety.two-leaders': [region: RegionId, store: StoreId, other: StoreId, term: number];
@@ -18,7 +18,7 @@ export type RaftViolations = {
 
   'log-matching.gap': [region: RegionId, store: StoreId, entry: number, before: number];
   'log-matching.other-command': [region: RegionId, store: StoreId, entry: number, term: number];
-  /** `before` is the term of the preceding entry in this log, and `elsewhere` its term in other logs. */
+  /** A violation of log matching: `before` is the term of the preceding entry in this log, and `elsewhere` its term in other logs. */
   'log-matching.other-past': [
     region: RegionId,
     store: StoreId,

@@ -23,7 +23,7 @@ export type TxnViolations = {
 
   'snapshot-isolation.lost-update': [key: string, startTs: Ts, ts: Ts, otherStartTs: Ts, otherTs: Ts];
   'snapshot-isolation.past-changed': [key: string, ts: Ts, reader: ProcessId, readTs: Ts];
-  /** `ts` is 0 if no version was committed by the start ts. */
+  /** The violation that a transaction read the wrong version. `ts` is 0 if no version was committed by its start ts. */
   'snapshot-isolation.wrong-version': [
     client: ProcessId,
     key: string,
@@ -33,7 +33,10 @@ export type TxnViolations = {
     ts: Ts,
   ];
 
-  /** The replica had not applied the commit when it took its safe ts, or the commit came only later. */
+  /**
+   * The violation that a replica lacks a commit below its safe ts: it had not applied the commit when it took that safe ts, or the commit
+   * came only later.
+   */
   'safe-ts-sound.lacks': [region: RegionId, store: StoreId, safeTs: Ts, key: string, ts: Ts];
 
   'gc-safe-point.read': [reader: ProcessId, key: string, readTs: Ts, safePoint: Ts];

@@ -20,7 +20,10 @@ export type WriteViolations = {
   'stamped-under-leadership.earlier-term': [...StampedWrite, stampedIn: number];
   'region-max-ts.clock-behind': [region: RegionId, store: StoreId, clock: Ts, key: string, written: Ts];
 
-  /** `store` is 0 if the timestamp is the one that was returned to the client. */
+  /**
+   * The violation that a write's timestamp is not above that of an acknowledged one. `store` is 0 if the timestamp is the one that was
+   * returned to the client.
+   */
   'causality.earlier': [key: string, ts: Ts, store: StoreId, acknowledged: Ts];
   'read-your-writes.never-written': [key: string, client: ProcessId, value: string | null];
   'read-your-writes.older': [
@@ -36,13 +39,13 @@ export type WriteViolations = {
   'scan-sees-writes.never-held': [client: ProcessId, key: string];
   'scan-sees-writes.left-out': [client: ProcessId, key: string];
 
-  /** `others` is the number of operations that were open at the same time. */
+  /** The violation that a read is not linearizable. `others` is the number of operations that were open at the same time. */
   'linearizability.read': [key: string, client: ProcessId, value: string | null, others: number];
   'linearizability.swapped': [key: string, value: string | null, others: number];
   'linearizability.not-swapped': [key: string, value: string | null, seen: string | null, others: number];
   'linearizability.acknowledged': [key: string, op: ClientOp, others: number];
 
-  /** `same` is 1 if both entries write the same value. */
+  /** The violation that two log entries write a key at the same timestamp. `same` is 1 if both write the same value. */
   'version-uniqueness.twice': [
     key: string,
     ts: Ts,

@@ -2,22 +2,25 @@ import type { Frame } from '../../../model/frame.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 
-/** The feedback that a lesson's "Your turn" stop gives on the reader's run at one moment. */
+/** The feedback on the learner's run at one moment, in the interactive part of a lesson ("Your turn"). */
 export interface TurnAnswer<Kind extends string = string> {
   readonly kind: Kind;
-  /** The values for the sentence's `{placeholders}`, the same in every language. Avoid one that changes constantly, which is hard to read. */
+  /**
+   * The values for the feedback sentence's `{placeholders}`, the same in every language. Avoid a value that changes constantly, which is
+   * hard to read.
+   */
   readonly figures?: Readonly<Record<string, string | number>>;
   readonly points: string;
-  /** The playback speed while this answer is shown. Below 1 for a state that would pass before it is read. */
+  /** The playback speed while this feedback is shown. Below 1 for a state that would pass before the sentence is read. */
   readonly rate?: number;
 }
 
 export interface TurnAnswers<Kind extends string = string> {
-  /** The sentence for each kind of answer, with one highlighted `**phrase**`. Its Chinese text has the key `<stop's id>/<kind>`. */
+  /** The sentence for each kind of lesson feedback, with one highlighted `**phrase**`. Its Chinese text has the key `<stop's id>/<kind>`. */
   readonly sentences: Readonly<Record<Kind, string>>;
   /**
-   * Chooses the answer for the current frame, or null to keep showing the question. `past` has the commands so far, including the script's,
-   * and `records` are those that the picture is drawn from.
+   * Chooses the lesson's feedback for the current frame, or null to keep showing the question. `past` has the commands so far, including
+   * the scenario's own, and `records` are the trace records that the picture is drawn from.
    */
   readonly of: (
     frame: Frame,
@@ -26,7 +29,7 @@ export interface TurnAnswers<Kind extends string = string> {
   ) => TurnAnswer<Kind> | null;
 }
 
-/** Builds an `TurnAnswers`, so that the compiler checks that every kind of answer has a sentence. */
+/** Builds a lesson's `TurnAnswers`, so that the compiler checks that every kind of feedback has a sentence. */
 export function defineAnswers<Kind extends string>(
   sentences: TurnAnswers<Kind>['sentences'],
   of: TurnAnswers<NoInfer<Kind>>['of'],

@@ -3,7 +3,10 @@ import { at, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
 import { scenarioOf } from '../story.ts';
 import { IDLE_READER } from './basics-turns.ts';
 
-/** The shared settings of two plain runs, an election and a merge. Every story with either has a complication. */
+/**
+ * The shared settings of two plain lesson runs, an election and a merge. Lessons need their own, since every built-in scenario with either
+ * has a complication.
+ */
 const PLAIN = {
   config: FAST_TIMERS_CONFIG,
   untilUs: at(8),

@@ -9,12 +9,18 @@ import { killSwitch, type Switch } from './switches.ts';
 type Turn = Pick<LessonStop, 'switches' | 'answers'>;
 
 const STORES = [1, 2, 3];
-/** The most Regions that the reader can make, since a phone has no room for more columns. */
+/** The most Regions that the learner can make by splitting, since a phone has no room for more columns. */
 const REGIONS_MAX = 4;
-/** Slower playback speeds for some answers. At full speed, a write would time out and an election end before their sentences are read. */
+/**
+ * Slower playback speeds for some of a lesson's feedback. At full speed, a write would time out and an election end before their sentences
+ * are read.
+ */
 const RATES = { write: 0.05, election: 0.3 };
 
-/** A nearly idle read workload. Without any workload, a continued run would get writers, which the scene does not draw. */
+/**
+ * A nearly idle read workload. Without any workload, a run continued past its end would get writers, which the lesson's picture does not
+ * draw.
+ */
 export const IDLE_READER = {
   ...SCRIPTED_STORY_LOAD,
   threads: 1,
@@ -137,8 +143,8 @@ export const REGION_TURN: Turn = {
 };
 
 /**
- * Builds a button for a PD operator. It is disabled while another change is running, so that each press acts on the Regions that the reader
- * sees.
+ * Builds a lesson's button for a PD operator. It is disabled while another change is running, so that each press acts on the Regions that
+ * the learner sees.
  */
 function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): Switch {
   return { label, does: (frame) => (isSettled(frame) ? on(frame.regions) : []) };

@@ -2,7 +2,10 @@ import { defineAnswers } from './answer.ts';
 import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
 
-/** The lessons' workload. Few writes keep a step quick to open, and large ones keep the picture's traffic ribbons wide. */
+/**
+ * The workload of the follower replication lessons. Few writes keep a lesson quick to open, and large ones keep the drawn bands of traffic
+ * wide.
+ */
 const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
 const AGENTS = defineAnswers(
@@ -31,7 +34,7 @@ const AGENTS = defineAnswers(
       peers.some(({ store, note }) => store === id && note === 'relaying'),
     );
     const [first, second] = agents;
-    // No answer is shown while a zone is still changing its relay agent.
+    // No feedback is shown while a zone is still changing its relay agent.
     if (first === undefined || first.az === second?.az || 2 * agents.length !== paired.length) return null;
     const figures = { leader: leader.id, first: first.id };
     return second === undefined

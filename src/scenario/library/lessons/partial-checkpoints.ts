@@ -4,7 +4,10 @@ import { defineAnswers } from './answer.ts';
 import { at, HIDE_ALL_PANES, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
-/** The cost of a row in a slowed view. It is higher than in the story, so that a press shows within an epoch or two. */
+/**
+ * The time per row of a view that the learner slows. It is higher than in the lesson's scenario, so that a button press shows within an
+ * epoch or two.
+ */
 const SLOW_ROW_US = 500 * US_PER_MS;
 
 function slowSwitch(view: string): Switch {

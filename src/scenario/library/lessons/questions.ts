@@ -1,12 +1,12 @@
 import type { PathId } from '../paths.ts';
 
 /**
- * A quiz question of a lesson. It is asked between two stops, over the picture of the first, and has no stop number. A step has at most
- * one.
+ * A quiz question of a lesson. It is asked between two captions at which the lesson pauses, over the picture of the first, and is not
+ * numbered like them. A lesson has at most one.
  */
 export interface Question {
   readonly path: PathId;
-  /** The id of the stop that reveals the answer. */
+  /** The id of the lesson's caption that reveals the answer to the quiz question. */
   readonly before: string;
   readonly asks: string;
   readonly points: string;
@@ -17,7 +17,7 @@ export interface Question {
 
 export type QuestionId = keyof typeof QUESTIONS;
 
-/** The lessons' quiz questions. `tests/stories/questions.test.ts` checks each right option against its step's run. */
+/** The lessons' quiz questions. `tests/stories/questions.test.ts` checks each right option against its lesson's run. */
 export const QUESTIONS = {
   write: {
     path: 'basics',

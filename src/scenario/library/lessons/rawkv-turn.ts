@@ -20,19 +20,22 @@ const CUT = {
 const HEAL = { do: 'heal', id: CUT.id } as const;
 
 /**
- * Commands that prepare the "Your turn" stop: they split the merged Region again, and stop store 2's clock. A clock that only lags would
- * leave the reader too little time.
+ * Commands that prepare the lesson's interactive part ("Your turn"): they split the merged Region again, and stop store 2's clock. A clock
+ * that only lags would leave the learner too little time.
  */
 export const TURN_SETUP_COMMANDS: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
   { at: ms(6_300), do: 'splitRegion', region: 2, key: 'm' },
   { at: ms(6_900), do: 'transferLeader', region: 3, store: 1 },
   { at: ms(7_200), ...CUT },
-  // These writes replace v1 and v2 in the picture, so that the reader begins with versions in order.
+  // These writes replace v1 and v2 in the picture, so that the learner begins with versions in order.
   ...[3, 4, 5].map((n) => ({ at: ms(9_000 + 20 * n), do: 'put', key: KEY, value: `v${n}` }) as const),
 ];
 
-/** One slow reader. Without any workload, a continued run would get writers, which move the clocks and the max ts. */
+/**
+ * A workload of one slow reading thread. Without any workload, a run continued past its end would get writers, which move the clocks and
+ * the max ts.
+ */
 const QUIET_LOAD: WorkloadSpec = {
   kind: 'ranges',
   id: 'reader',
@@ -45,8 +48,8 @@ const QUIET_LOAD: WorkloadSpec = {
 };
 
 /**
- * The run's settings for the "Your turn" stop. The long keepalive lets a cut last ten minutes, since a broken connection would block store
- * 2's reports to PD too.
+ * The run's settings for the lesson's interactive part ("Your turn"). The long keepalive lets a cut last ten minutes, since a broken
+ * connection would block store 2's reports to PD too.
  */
 export const TURN_SETUP = {
   untilUs: 10 * US_PER_S,

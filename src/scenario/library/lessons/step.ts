@@ -5,23 +5,23 @@ import type { Pane, PaneOptions } from '../staging.ts';
 import type { TurnAnswers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
-/** A caption at which a lesson waits, with what its step shows there. */
+/** A caption at which a lesson pauses, with what the page shows there. */
 export interface LessonStop extends Beat {
-  /** Overrides fields of the step's `panes` at this stop. */
+  /** Overrides the lesson's display options (`panes`) at this caption. */
   readonly panes?: PaneOptions;
-  /** A rule id. The runs with and without that rule are shown side by side, instead of the picture. */
+  /** The id of a protocol rule. At this caption, the runs with and without that rule are shown side by side instead of the lesson's picture. */
   readonly pairOf?: string;
-  /** A rule id. The picture of the writes shows how the run ends without that rule. */
+  /** The id of a protocol rule. At this caption, the picture of the client's writes shows how the run ends without that rule. */
   readonly without?: string;
-  /** A time range before this stop that plays so slowly that messages can be seen to travel. */
+  /** A time range before this caption that plays so slowly that messages can be seen to travel. */
   readonly slowMotion?: { readonly from: SimTime; readonly to: SimTime };
-  /** The buttons that make this a "Your turn" stop, which has a fixed time and is the last of its step. */
+  /** The buttons that make this caption interactive ("Your turn"). Such a caption has a fixed time and is the last of its lesson. */
   readonly switches?: readonly Switch[];
-  /** The feedback after a button press. An answer replaces the caption for as long as it is true. */
+  /** The feedback after the learner presses a button. A feedback sentence replaces the caption for as long as it is true. */
   readonly answers?: TurnAnswers;
 }
 
-/** Overrides fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
+/** Overrides fields of each workload in a lesson's scenario. A picture needs fewer writes than a measurement. */
 type Load = Partial<Record<'accounts' | 'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
 
 export type PathStep = { readonly panes?: PaneOptions; readonly stops: readonly LessonStop[] } & (
@@ -34,7 +34,7 @@ export type PathStep = { readonly panes?: PaneOptions; readonly stops: readonly 
       readonly drops?: ScenarioCommand['do'];
     }
   | { readonly run: ScenarioDoc }
-  /** A step that plays the story of a rule, with that rule switched off. */
+  /** A lesson that plays a protocol rule's scenario, with that rule switched off. */
   | { readonly rule: string }
 );
 

@@ -7,7 +7,7 @@ import type { ScenarioCommand } from '../../document/document.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** A button of a lesson's "Your turn" stop. Its label says what the next press does. */
+/** A button in the interactive part of a lesson ("Your turn"). Its label says what the next press does. */
 export type Switch = { readonly label: string } & (Toggle | Push | Replay);
 
 /** A button that stays pressed until it is pressed again. */
@@ -23,7 +23,10 @@ interface Push {
   readonly does: (frame: Frame, past: Commands) => readonly Action[];
 }
 
-/** A button that replays the run from the stop with these commands. It is for a choice that cannot be undone, such as a disaster. */
+/**
+ * A button that replays the run from the lesson's current caption with these commands. It is for a choice that cannot be undone, such as a
+ * disaster.
+ */
 interface Replay {
   readonly replays: Commands;
 }

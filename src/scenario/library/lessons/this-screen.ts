@@ -106,5 +106,5 @@ const run: ScenarioDoc = {
   beats: stops.map(beatOf),
 };
 
-/** The lesson that "Explain this screen" opens. It plays on the first story's cluster. */
+/** The lesson that "Explain this screen" opens. It plays on the cluster of the first built-in scenario. */
 export const THIS_SCREEN = { run, stops };
