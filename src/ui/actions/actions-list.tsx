@@ -27,7 +27,7 @@ const LISTED_MAX = 7;
 
 interface Props {
   readonly target: EntityRef;
-  /** Verbs to list at the top of the menu, before the offers. */
+  /** Actions to list at the top of the menu, before the target's own actions. */
   readonly verbs?: readonly Verb[] | undefined;
   readonly at: Point;
   readonly byKeyboard: boolean;
@@ -38,7 +38,7 @@ interface Props {
 /** The menu of actions that can be done to `target`, opened at a point of the window. */
 export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side, onClose }: Props) {
   const { store, controller } = usePage();
-  // The menu keeps its subject while the run plays on.
+  // The menu keeps its target and its frame while the run plays on.
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
   const verbs = given ?? (target === CLIENT_REF ? clientVerbsIn(store.getState()) : []);

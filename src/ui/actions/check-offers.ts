@@ -6,7 +6,7 @@ import { actionToCheck, withRefusals } from '../offers/refusals.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
-/** Asks the engine which of the offers it would refuse at its cursor. */
+/** Asks the engine which of the offered actions it would refuse at its current time, and returns them with the reasons. */
 export async function checkOffers<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
   const refusals = await refusalsOf(page, offers.map(actionToCheck));
   const { frame } = page.store.getState();
@@ -23,8 +23,8 @@ export async function refusalsOf({ engine, store }: Page, actions: readonly Acti
 }
 
 /**
- * Returns the offers with the engine's latest refusals; null before its first answer. The engine is asked again for each frame shown and
- * each new `offers`, so memoize `offers`. The worker answers in order, so a late answer never replaces a newer one.
+ * Returns the offered actions with the engine's latest refusals; null before its first answer. The engine is asked again for each frame
+ * shown and each new `offers`, so memoize `offers`. The worker answers in order, so a late answer never replaces a newer one.
  */
 export function useCheckedOffers<O extends Offer>(offers: readonly O[]): readonly O[] | null {
   const page = usePage();

@@ -6,7 +6,7 @@ import { formEn } from '../strings/en/form.ts';
 import type { Strings } from '../strings/index.ts';
 import { EMPTY_DRAFTS, fieldsOf, kindOf, actionKindStrings } from './form/fields.ts';
 
-/** A row of the palette. */
+/** A row of the command palette. */
 export interface Choice {
   readonly words: string;
   readonly hint: string;

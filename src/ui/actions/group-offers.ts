@@ -17,8 +17,8 @@ export interface Group<Row> {
 }
 
 /**
- * Groups menu offers by target entity, and within a group into lines by kind of action, in order of first appearance. An item's name omits
- * what the title and label already say.
+ * Groups a menu's actions by target entity, and within a group into lines by kind of action, in order of first appearance. An item's name
+ * omits what the title and label already say.
  */
 export function groupOffers<Row extends { readonly offer: Offer }>(
   rows: readonly Row[],
@@ -53,7 +53,7 @@ function thingOf(offer: Offer, frame: Frame): string | null {
   return reading === undefined ? null : processDisplayName(frame, reading.process);
 }
 
-/** Returns an offer's line label and short name for the grouped menu; null if the offer keeps its full text. */
+/** Returns an action's line label and short name for the grouped menu; null if the action keeps its full text. */
 function shortWordsOf(offer: Offer): readonly [label: string, name: string] | null {
   const { lines, names, moveReplica, moveSpan } = menuStrings();
   const { labels } = say.offers;

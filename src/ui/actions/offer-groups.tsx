@@ -7,7 +7,7 @@ import { OfferItem, useOfferRows } from './offer-items.tsx';
 import './offer-groups.css';
 
 /**
- * The offers of a long menu, as titled groups of short names. A footer shows the focused offer's full text, and the reason if it is
+ * The actions of a long menu, as titled groups of short names. A footer shows the focused action's full text, and the reason if it is
  * refused.
  */
 export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {

@@ -29,7 +29,7 @@ export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
   }));
 }
 
-/** The rows of an `offer-menu`, one below the other. */
+/** The actions of a short menu as a plain list, with a separator between groups. */
 export function OfferItems({ offers }: { offers: readonly Offer[] }) {
   const rows = useOfferRows(offers);
   return rows.map((row, i) => {
@@ -46,7 +46,7 @@ export function OfferItems({ offers }: { offers: readonly Offer[] }) {
 }
 
 /**
- * One offer in a menu. With a `shortName`, only that name is visible and the menu shows the rest for the focused item, so a refused item
+ * One action in a menu. With a `shortName`, only that name is visible and the menu shows the rest for the focused item, so a refused item
  * can still take the focus. The demo driver reads the text from the first child, and the reason from the only `span`.
  */
 export function OfferItem({

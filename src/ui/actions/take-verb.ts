@@ -29,8 +29,8 @@ export function isRegionChanging(episode: Episode | null, now: number): boolean 
 }
 
 /**
- * Returns the four verbs shown as buttons, and the verbs of the More menu: default verbs that a design has displaced, and the transaction
- * and client verbs.
+ * Returns the four actions that have their own button (verbs), and those of the More menu: default buttons that the story's design has
+ * displaced, and the transaction and client actions.
  */
 export function verbsIn(
   state: UiState,
@@ -69,12 +69,15 @@ function verbIn(state: UiState, id: VerbId): Verb | undefined {
   return allVerbsIn(state).find((verb) => verb.id === id);
 }
 
-/** True for the first story, whose load is too light to show what Split and Move leader cost without an extra write. */
+/** True for the story `aStoreDies`, whose load is too light to show what Split and Move leader cost without an extra write. */
 export function needsTestWrite({ scenario }: UiState): boolean {
   return scenario?.id === aStoreDies.id;
 }
 
-/** Runs the action of a verb button, or shows why it cannot run. If the action was only possible earlier, the run is rewound first. */
+/**
+ * Runs the action of an action button (verb), or shows why it cannot run. If the action was only possible earlier, the run is rewound
+ * first.
+ */
 export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
   const verb = verbIn(controller.store.getState(), id);
   const wayBack = verb?.action === null ? verb.wayBack : undefined;
@@ -90,7 +93,10 @@ export async function takeVerb(controller: Controller, id: VerbId): Promise<void
   controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
 }
 
-/** Runs a verb at the playhead. A quick second click skips the slow motion of the first, and acts as soon as the first action is done. */
+/**
+ * Runs a button's action at the time shown. A quick second click skips the slow motion of the first, and acts as soon as the first action
+ * is done.
+ */
 async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   const { store } = controller.run;
   const { frame, selection, lastRegion } = store.getState();

@@ -14,7 +14,10 @@ import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const ActionsList = lazyWithPrefetch(async () => (await import('./actions-list.tsx')).ActionsList);
 
-/** The four verb buttons, in fixed positions, and a More menu with all other actions. The verbs in `more` come first in that menu. */
+/**
+ * The four main action buttons (verbs), in fixed positions, and a More menu with all other actions. Those in `more` come first in that
+ * menu.
+ */
 export function Verbs({
   verbs,
   more,

@@ -8,7 +8,10 @@ import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { WaitChainPicture } from './wait-chain-picture.tsx';
 import './breaking.css';
 
-/** Shows the run with the rule beside the run without it. `share` is how much has been played, from 0 to 1; the verdicts appear at 1. */
+/**
+ * Shows the run with a safety rule on beside the run with it off. `share` is how much has been played, from 0 to 1; the verdicts appear at
+ * 1.
+ */
 export function BothRuns({ halves, share }: { halves: BreakSides; share: number }) {
   return (
     <div className="breaking-sides" data-playing={share < 1 || undefined}>

@@ -30,14 +30,14 @@ import { useFork } from './fork/use-fork.ts';
 const PLAYS_MS = 5_000;
 
 interface BreakProps {
-  /** The id of the rule to break, or `WHY` to find the rule for the open run. */
+  /** The id of the rule to turn off, or `WHY_IT_BROKE` to find the rule that would prevent the open run's failure. */
   readonly rule: string;
   /** `header` replaces the page's header, and `onward` replaces the buttons that lead to other screens. */
   readonly header?: ReactNode;
   readonly onward?: ReactNode;
 }
 
-/** The "Now break it" screen, which shows what breaks without a rule, and why. */
+/** The "Now break it" screen, which shows what breaks when one protocol rule is turned off, and why. */
 export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const given = ruleById(id);
@@ -154,7 +154,10 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   );
 }
 
-/** Returns the two runs if they are animated. A chain of waits is a still picture, so its verdicts appear at once. */
+/**
+ * Returns the runs with and without the rule if their pictures are animated, else null. A chain of waits is a still picture, so its
+ * verdicts appear at once.
+ */
 function playable(both: BreakResult | null): BreakSides | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;
@@ -178,7 +181,7 @@ function captionOf(
   return headlineOf(state.both, fork);
 }
 
-/** Plays both runs together, from just before they diverge up to the violation. With reduced motion it jumps to the end. */
+/** Animates the runs with and without the rule together, up to the violation. With reduced motion it jumps to the end. */
 function usePlayed(halves: BreakSides | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);

@@ -11,8 +11,8 @@ import { say } from '../strings/index.ts';
 import { NextBugButton, PlayFixedButton } from '../widgets/real-bug.tsx';
 
 /**
- * Returns the real bug whose story is open, or null. From any other story, Next rule also passes through the bugs, so that it reaches every
- * rule.
+ * Returns the real bug whose story is open, or null. From any other story, the Next rule button also passes through the bugs, so that it
+ * reaches every rule.
  */
 function openBug({ screen, embed, scenario }: UiState): RealBug | null {
   return screen.kind === 'break' && embed === null ? bugShownBy(scenario?.id, screen.rule) : null;

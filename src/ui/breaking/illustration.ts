@@ -5,15 +5,18 @@ import type { ReceiptQuery } from '../causes/receipt.ts';
 import { hasTrait } from '../subjects/for-story.ts';
 import type { Subject } from '../subjects/subject.ts';
 
-/** What is drawn below the receipt: a picture of `subject` at the time `at` when the runs diverge, or the chain of a changefeed's waits. */
+/**
+ * What is drawn to illustrate a violation: a picture of `subject` at the time `at` when the runs with and without the rule diverge, or the
+ * chain of a changefeed's waits.
+ */
 export type Illustration =
   | { readonly is: 'picture'; readonly subject: Subject; readonly at: SimTime }
   | { readonly is: 'line' };
 
-/** Violations in which the wrong store leads. The history of the explanation shows these better than a picture. */
+/** Violations in which the wrong store leads. The explanation's diagram of the race shows these better than a picture of the cluster. */
 const OF_LEADERS = ['lease-disjoint.', 'election-safety.', 'leader-calm.'];
 
-/** Rules that get no picture, because no picture shows their subject, such as a saved bound, a split or the redo log. */
+/** Rules whose violations get no illustration, because no picture shows what they protect, such as a saved bound, a split or the redo log. */
 const UNPICTURED = [
   'R-TSO-SAVE-GUARDED',
   'R-TSO-POSTCHECK',

@@ -7,7 +7,7 @@ import { GUARDED_RULES } from '../../scenario/rules/index.ts';
 import type { LabelledBar, LabelledHistory, LabelledMark } from './fork/history/labels.ts';
 import type { BreakResult } from './run-both.ts';
 
-/** Hand-made explanations. All times are given in ms. Tests only. */
+/** Builders of failure explanations for tests. All times are given in ms. */
 
 const STALE_READ = violationOf(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
 

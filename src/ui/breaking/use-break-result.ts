@@ -16,7 +16,7 @@ export type BreakState =
   | { readonly both: BreakResult | null }
   | { readonly error: string };
 
-/** The last result, so that returning from a card computes nothing again. */
+/** Caches the last result, so that returning to the screen does not run the scenarios again. */
 let last: { readonly key: unknown; readonly both: BreakResult | null } | null = null;
 
 /** Returns the open run's scenario if it is about the rule, or was opened for that rule; else null. */
@@ -42,7 +42,7 @@ export function useBreakResult(rule: RuleSpec | null): BreakState {
     const { signal } = work;
     const compute = async () => {
       const ui = page.store.getState();
-      // A lesson uses the unchanged story, because the reader's commands may have removed the violation.
+      // A lesson uses the unchanged story, because the user's commands may have removed the violation.
       const isOpen = rule === null || (openScenarioFor(ui, rule) !== null && ui.screen.kind === 'break');
       const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
       const scenario = isOpen ? withBatchEnd(await page.engine.document(), brokenAt) : libraryDoc(rule.story);

@@ -9,7 +9,7 @@ import type { TimedViolation } from '../../model/fork.ts';
 
 /** The ranks of violations. The lower the rank, the better a violation shows what a rule is for. */
 const RANK = {
-  /** A wrong read, sum or row at its full size. No later violation can rank better. */
+  /** A wrong read, sum or row whose full extent is known. No later violation can rank better. */
   harm: 0,
   /** Downstream rows that are wrong at present. More may follow, or they may stay wrong for good. */
   rows: 1,
@@ -43,7 +43,7 @@ function rankOf(says: ViolationStatement): number {
   return isOrderViolation(says) ? RANK.numbers : RANK.inner;
 }
 
-/** Returns the time that a run must reach for its receipt to show the violation's full extent. */
+/** Returns the time that a run must reach to show a violation's full extent. */
 export function fullExtentAt({ at, says }: TimedViolation): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }

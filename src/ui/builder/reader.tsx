@@ -64,14 +64,14 @@ function wayOf(reader: ReadPolicy): string {
   );
 }
 
-/** Formatters for a reader's median latency and cross-zone bytes per read. Each returns null if no read was answered. */
+/** Formatters for a read client's median latency and cross-zone bytes per read. Each returns null if no read was answered. */
 const FIGURES = {
   latency: ({ latency }) => (latency === null ? null : briefDuration(latency.p50Ms * US_PER_MS)),
   traffic: ({ crossAzBytes, answered }) =>
     answered === 0 ? null : bytes(Math.round(crossAzBytes / answered)),
 } satisfies Record<string, (report: ReaderReport) => string | null>;
 
-/** Shows a reader's latency and traffic in the run, and their values before the last edit if those differ. */
+/** Shows a read client's latency and traffic in the run, and their values before the last edit if those differ. */
 function Figures({ id }: { id: string }) {
   const { drawn, former } = useBuilder();
   const words = say.builder;

@@ -51,8 +51,8 @@ export interface BuilderState {
 }
 
 /**
- * Holds the document that is being edited, with its undo history. The document runs in the page's own engine, so links, hunts and captions
- * work as for any run.
+ * Holds the document that is being edited, with its undo history. The document runs in the page's own engine, so links, searches for
+ * failures and captions work as for any run.
  */
 export class BuilderSession {
   readonly store;

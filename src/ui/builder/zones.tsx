@@ -32,7 +32,7 @@ const CELLS_MAX = 12;
 export function Zones() {
   const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
-  // The id of the reader whose card is open. Kept here, so that the card stays open when the reader moves to another zone.
+  // The id of the read client whose card is open. Kept here, so that the card stays open when the client moves to another zone.
   const [opened, setOpened] = useState<string | null>(null);
   const words = say.builder;
   const zones = shownZones(scenario);

@@ -23,7 +23,7 @@ export function describeMark({ names, detail }: CellMark): string {
   return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
 }
 
-/** Shows as much of a mark as a cell has room for: the circles first, then the name, then the detail. */
+/** Shows as much of a mark as a replica's cell has room for: the vote circles first, then the name, then the detail. */
 export function CellMarkView({ mark, w, h, unit }: { mark: CellMark; w: number; h: number; unit: number }) {
   const { is, names, detail, dots, bar } = mark;
   const voters = dots.flat().length;

@@ -42,7 +42,7 @@ export function cellMarkOf(
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
     return answer !== undefined && isCurrent ? (answerMarkOf(round, answer) ?? []) : [];
   });
-  // A lost round stays visible only to show its refusals. Without any it would look open, as if the store still heard nobody.
+  // A lost quorum round stays visible only to show its refusals. Without any it would look unfinished, as if the store still heard nobody.
   const lost = rounds.find(
     (round) =>
       round.asker === store &&

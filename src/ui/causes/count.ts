@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import type { VoteDot } from './dots.tsx';
 import type { CellMark } from './cell-mark.tsx';
 
-/** Returns the quorum count shown at the store that started a round: a circle for each voter, in two groups for a joint configuration. */
+/** Returns the quorum count shown at the store that asked for a quorum: a circle for each voter, in two groups for a joint configuration. */
 export function quorumMarkOf(round: QuorumRoundRow, askerTerm: number, role: string): CellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
@@ -35,7 +35,7 @@ export function answerMarkOf({ what, asker }: QuorumRoundRow, answer: VoterAnswe
     const { long, short } = words.refusals[refusal];
     return { is: 'answer', names: [long(other), short(other)], detail, dots: [['no']] };
   }
-  // Rounds other than elections repeat all the time, so a yes in them is not worth showing.
+  // Quorum rounds other than elections repeat all the time, so a yes in them is not worth showing.
   if (what !== 'vote' && what !== 'pre-vote') return null;
   const names = [words.yes(what === 'vote', asker), words.yesShort(asker)];
   return { is: 'answer', names, detail, dots: [[isCounted ? 'yes' : 'none']] };

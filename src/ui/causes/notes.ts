@@ -13,7 +13,7 @@ import { storeStatesOf, timersOfProcesses } from './process-states.ts';
 import type { StoreState } from './process-states.ts';
 import { fractionLeft, formatTimeLeft } from './timer.ts';
 
-/** A short label on the stage, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
+/** A short label in the drawing of the cluster, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
 export interface Note {
   readonly id: string;
   readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer' | 'leaves';
@@ -123,7 +123,7 @@ function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id
   };
 }
 
-/** Returns notes for processes that are down or paused and have no row on the stage to show it. A disaster is drawn separately. */
+/** Returns notes for processes that are down or paused and have no row in the drawing of the cluster. A disaster is drawn separately. */
 function stoppedOf(frame: Frame): Note[] {
   const { processes, recovery } = frame;
   return processes.flatMap(({ id, kind, cluster, health }): Note[] => {

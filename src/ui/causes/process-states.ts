@@ -24,7 +24,7 @@ export function storeStatesOf({ service, health, evicted, slowScore, cdcQuotaUse
 /** Returns the timers that no replica cell shows. PD's wait for a silent store is included only if another store could take its replicas. */
 export function timersOfProcesses({ timers, stores, regions }: Frame): TimerRow[] {
   return timers.filter(({ what, of, leftUs }) => {
-    // Nobody knows when an overdue timer will be acted on.
+    // An overdue timer is not shown, since the time at which its owner will act on it is unknown.
     if (leftUs <= 0) return false;
     if (what !== 'store-down') return what === 'session';
     const silent = stores.find(({ process }) => process === of)?.id ?? 0;

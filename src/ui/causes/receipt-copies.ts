@@ -48,7 +48,7 @@ function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): 
   return found;
 }
 
-/** Returns the timestamps at which to read upstream and downstream in order to check the claim. */
+/** Returns the timestamps at which to read upstream and downstream in order to check the claim that they are equal. */
 function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
   if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
   let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
@@ -64,7 +64,7 @@ function boundsOf(claim: ReplicationClaim, records: readonly TraceRecord[], now:
   return bounds;
 }
 
-/** Compares upstream and downstream for every key that the claim covers, in key order. */
+/** Compares upstream and downstream for every key that `claim` says is replicated, in key order. */
 export function compareKeysAt(
   claim: ReplicationClaim,
   records: readonly TraceRecord[],

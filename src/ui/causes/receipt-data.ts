@@ -28,7 +28,7 @@ export type ReceiptSideLabel =
   | 'now'
   | 'copiedUpTo';
 
-/** One of the two values that a receipt compares, with its label and time. */
+/** One side of a comparison of what was promised with what was found (a receipt): the value, its label and its time. */
 export interface ReceiptSide {
   readonly label: ReceiptSideLabel;
   /** The key or materialized view that the label refers to. */
@@ -72,14 +72,14 @@ export interface RowsReceipt {
 /** Evidence for or against a guarantee: what was promised, beside what was actually found. */
 export type Receipt = ValueReceipt | RowsReceipt;
 
-/** Returns a receipt for two values that should be equal. */
+/** Returns the comparison (receipt) of a promised and a found value that should be equal. */
 export function equalityReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
   if (found.at === null && found.value === null) return undecidedReceipt(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
 }
 
-/** Returns a receipt without a verdict, for when no answer came: that is neither right nor wrong. */
+/** Returns a comparison (receipt) without a verdict, for when no answer came: that is neither right nor wrong. */
 export function undecidedReceipt(told: ReceiptSide, found: ReceiptSide): ValueReceipt {
   return { form: 'value', told, found, sign: null, holds: null };
 }

@@ -25,7 +25,7 @@ function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
 
 const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
-/** Formats a receipt's value, shortened so that it can still be distinguished from `other`. */
+/** Formats one of two compared values, shortened so that it can still be distinguished from `other`. */
 function shown(value: ReceiptSide['value'], other: ReceiptSide['value']): string {
   if (value === null) return say.breaking.nothing;
   if (typeof value === 'number') return String(value);

@@ -125,8 +125,8 @@ export const isProgressViolation = ([name]: ViolationStatement): boolean =>
   name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
 
 /**
- * Returns the receipt for a violation with no wrong read, sum or row: the wait, or the two numbers of an ordering guarantee. Null if the
- * violation has neither.
+ * Returns the evidence (receipt) for a violation with no wrong read, sum or row: how long a changefeed has waited, or the two numbers of an
+ * ordering guarantee. Null if the violation has neither.
  */
 export function promiseReceipt(
   says: ViolationStatement,

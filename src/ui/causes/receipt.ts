@@ -13,7 +13,10 @@ import { PROMISE_TRACE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-
 import { readQueryOf, readReceipt, swapReceipt } from './receipt-reads.ts';
 import type { ReadQuery } from './receipt-reads.ts';
 
-/** What a receipt compares. It is derived from the run with the violation, and can be evaluated on any run of the same story. */
+/**
+ * Which promised and found values to compare (a receipt). The query is derived from the run with the violation, and can be evaluated on any
+ * run of the same story.
+ */
 export type ReceiptQuery =
   | ({ readonly is: 'read' } & ReadQuery)
   | { readonly is: 'swap'; readonly key: string; readonly at: SimTime }
@@ -36,7 +39,10 @@ const COPY_KINDS: readonly TraceKind[] = [
   'recovery.ended',
 ];
 
-/** Every kind of trace record that any receipt reads. An engine must keep these records from the start of the run. */
+/**
+ * Every kind of trace record needed to show the evidence (receipt) of any violation. An engine must keep these records from the start of
+ * the run.
+ */
 export const RECEIPT_TRACE_KINDS: readonly TraceKind[] = [
   ...new Set<TraceKind>([
     ...CLIENT_TRACE_KINDS,
@@ -70,7 +76,7 @@ export function receiptTopicOf([name]: ViolationStatement): ReceiptQuery['is'] {
   }
 }
 
-/** Returns the kinds of trace record needed to build the receipts for this violation. */
+/** Returns the kinds of trace record needed to show the evidence (receipt) of this violation. */
 export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] {
   switch (receiptTopicOf(says)) {
     case 'read':
@@ -88,7 +94,7 @@ export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] 
   }
 }
 
-/** Returns what a receipt should compare for a violation. `records` are from the run in which the check reported the violation at `at`. */
+/** Returns which promised and found values show a violation. `records` are from the run in which the check reported the violation at `at`. */
 export function receiptQueryOf(says: ViolationStatement, at: SimTime, records: Records): ReceiptQuery {
   const rows = (claim: ReplicationClaim): ReceiptQuery => {
     const wrong = compareKeysAt(claim, records, at).filter(({ status }) => status !== 'equal');
@@ -130,7 +136,8 @@ export function receiptOf(question: ReceiptQuery, frame: Frame, records: Records
       return swapReceipt(question.key, question.at, records);
     case 'sum': {
       const all = records.filter(({ at }) => at <= frame.at).flatMap(sumReadOf);
-      // A transfer reads two accounts, and a run may have several banks.
+      // Prefer reads of more than two accounts, since a transfer reads only two. The first sum must be of the same bank, since a run may
+      // have several.
       const sums = all.some(({ balances }) => balances.size > 2)
         ? all.filter(({ balances }) => balances.size > 2)
         : all;
@@ -153,8 +160,8 @@ export function receiptOf(question: ReceiptQuery, frame: Frame, records: Records
 }
 
 /**
- * Builds the receipt for a materialized view. The trace has its rows only as a count and a digest, so the check's verdict decides whether
- * they are right.
+ * Compares a materialized view's published rows with the expected ones. The trace has the rows only as a count and a digest, so the check's
+ * verdict decides whether they are right.
  */
 function viewReceipt(
   { stream, view, epoch }: Extract<ReceiptQuery, { is: 'view' }>,
@@ -190,7 +197,10 @@ function viewReceipt(
   };
 }
 
-/** Returns the receipt shown above a bank's accounts: the total after a disaster, or else the newest wrong total that a reader got. */
+/**
+ * Returns the comparison of totals (receipt) shown above a bank's accounts: the total after a disaster, or else the newest wrong total that
+ * a client read.
+ */
 export function bankReceiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);
   const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);

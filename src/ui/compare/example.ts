@@ -40,8 +40,8 @@ export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
 }
 
 /**
- * True if toggling the rule is enough to change the run's result. That needs the rule's own story, unedited, since any edit may spoil its
- * race, and a rule that needs no extra setting or command.
+ * True if toggling the rule is enough to change the run's result. That needs the rule's own story, unedited, since any edit may change the
+ * timing that exposes the bug, and a rule that needs no extra setting or command.
  */
 function decides({ id, story, given, provoke }: RuleSpec, scenario: ScenarioDoc): boolean {
   if (story !== scenario.id || given !== undefined || provoke !== undefined) return false;

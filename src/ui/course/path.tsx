@@ -16,7 +16,7 @@ import './course.css';
 
 /** The width in pixels of one course step's button in the header. */
 const STEP_PX = 92;
-/** The extra width that a path's title needs beyond the minimum that the header reserves for a title. */
+/** The extra width that the title of a series of lessons needs beyond the minimum that the header reserves for a title. */
 const LONGER_TITLE_PX = 130;
 /** The width of the header without the step buttons. If the window is too narrow for both, the buttons get a row of their own. */
 const HEADER_PX = 690;

@@ -8,8 +8,8 @@ import { Tabs } from './tabs.tsx';
 import { Tool } from './tool.tsx';
 
 /**
- * The panel of tools under the stage. When closed, it is a bar of their tabs. While something is selected, the inspector is shown beside
- * the open tool.
+ * The panel of tools (the dock) under the drawing of the cluster. When closed, it is a bar of their tabs. On a wide screen, the inspector
+ * of a selection is shown beside the open tool.
  */
 export function Dock() {
   const shown = useUi((state) => state.tool);

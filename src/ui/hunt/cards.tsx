@@ -11,7 +11,10 @@ import { say, tell } from '../strings/index.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
-/** The grid of trial dots has at least this many cells, and grows by as many. With more, a short window scrolls the first row out of sight. */
+/**
+ * The grid with a dot for each trial run has at least this many cells, and grows by as many. With more, a short window scrolls the first
+ * row out of sight.
+ */
 const PLACES = 40;
 
 function Card({
@@ -37,7 +40,7 @@ function Card({
   );
 }
 
-/** The card that shows a dot for each trial of the hunt, and how much of the budget is spent. */
+/** The card that shows a dot for each trial run of a search for failures (a hunt), and how much of the search's budget is spent. */
 export function TrialsCard({
   dots,
   shown: { plan, state },
@@ -157,7 +160,7 @@ export function ShrinkCard({
 
 const TRIED_MAX = 9;
 
-/** A bar chart of how often the hunt tried each action, labelled with the names that links and the command line use. */
+/** A bar chart of how often the search for a failing run tried each action, labelled with the names that links and the command line use. */
 function Tried({ actions }: { actions: Counts }) {
   const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
   const most = counts[0]?.[1];
@@ -178,7 +181,10 @@ function Tried({ actions }: { actions: Counts }) {
   );
 }
 
-/** Says whether a client or target could have noticed the violation. Renders nothing if the hunt only met a goal, such as a lag limit. */
+/**
+ * Says whether a client or a changefeed's target could have noticed the violation. Renders nothing if the search only met a goal, such as a
+ * lag limit.
+ */
 function Noticed({
   shrunk: { finding, noticed },
 }: {
@@ -189,7 +195,7 @@ function Noticed({
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
-/** Says what caused the failure, if the hunt can tell: the rule that is off, or the system with all its rules on. */
+/** Says what caused the failure, if the search can tell: the rule that is off, or the system with all its rules on. */
 function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
   const words = say.hunt.damage;
   if (find.control === 'clean')

@@ -12,8 +12,8 @@ const SUBSYSTEMS = [...new Set(COVERAGE_POINT_IDS.map(subsystemOf))].map((name) 
 }));
 
 /**
- * Shows the coverage of a hunt that has found no failure. Expanded, it has a square for each coverage point, and lists the points that no
- * trial reached.
+ * Shows the coverage of a search that has found no failing run. Expanded, it has a square for each coverage point (a rare branch or limit),
+ * and lists the points that no trial reached.
  */
 export function CoverageChart({ tried }: { tried: HuntCoverage }) {
   const words = say.hunt.marks;

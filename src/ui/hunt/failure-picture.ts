@@ -12,9 +12,9 @@ import type { Picture } from '../subjects/picture.ts';
 import { fetchSubjectRecords } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
 
-/** The illustration of what goes wrong in a hunt's failing run. */
+/** The illustration of what goes wrong in the failing run that a search has found. */
 export interface FailurePicture {
-  /** A picture of the failure's cause or, if there is none, the receipt that shows a wrong read or row. */
+  /** A picture of the failure or, for a wrong read or row, the expected value beside the one found (a receipt). */
   readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
   /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
   readonly says: ViolationStatement | null;
@@ -54,8 +54,8 @@ export async function drawFailure(
 }
 
 /**
- * Returns the view that shows what is stalled if the hunt found a hang or a lag other than write latency, whatever the scenario is about.
- * Otherwise null.
+ * Returns the picture that shows what is stalled if the search found a hang or a lag other than write latency, whatever the scenario is
+ * about. Otherwise null.
  */
 function whatStalls(finding: Finding, goal: RunCondition): Subject | null {
   if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };

@@ -138,8 +138,8 @@ function Plot({
 }
 
 /**
- * The positions of the twelve dots that represent futures: two arcs of six, from left to right, in a 100 × 100 box. Their stems begin at
- * the bottom.
+ * The positions of the twelve dots that represent a run's random continuations: two arcs of six, from left to right, in a 100 × 100 box.
+ * Their stems begin at the bottom.
  */
 const BLOSSOMS = [
   [12, 32],
@@ -157,7 +157,7 @@ const BLOSSOMS = [
 ] as const;
 
 function Bouquet({ branching }: { branching: FuturesAtMoment }) {
-  // Group the failing futures on the right, so that their share is easy to see.
+  // Group the failing continuations on the right, so that their share is easy to see.
   const escapes = branching.fails.filter((fails) => !fails).length;
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="xMidYMax meet" aria-hidden="true">

@@ -4,14 +4,14 @@ import { say, tell } from '../strings/index.ts';
 
 interface HarmProps {
   readonly state: HuntState;
-  /** True while the hunt is running. The phase alone does not say so, since a hunt that ends with an error stays in its phase. */
+  /** True while the search is running. The phase alone does not say so, since a search that ends with an error stays in its phase. */
   readonly isWorking: boolean;
   readonly onOpen: (harmful: FailingRun) => void;
 }
 
 /**
- * Shown if the hunt's failing run breaks only an internal invariant: offers a run in which a client or target is harmed, or says that none
- * was found.
+ * Shown if the failing run that was found breaks only an internal invariant: offers a run with a violation that a client or a changefeed's
+ * target can see, or says that none was found.
  */
 export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
   const { harm } = state;
@@ -39,8 +39,8 @@ export function HarmSearchStatus({ state, isWorking, onOpen }: HarmProps) {
 }
 
 /**
- * Returns why no harmful run is shown. The futures are computed only after the search for harm has used up its budget, so they mean that it
- * found none.
+ * Returns why no run with a client-visible violation is shown. `futures` is computed only after the search for one has used up its budget,
+ * so its presence means that none was found.
  */
 function whyNone({ futures }: HuntState, isWorking: boolean): 'hunting' | 'stopped' | 'none' {
   if (futures !== null) return 'none';

@@ -27,7 +27,7 @@ import { CoverageChart } from './coverage-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import './hunt.css';
 
-/** A run opened from the hunt starts this long before the moment of interest. */
+/** A run opened from the search for failures starts this long before the moment of interest. */
 const LEAD_US = US_PER_S;
 
 const viewpointBefore = (at: SimTime) => ({ at: Math.max(0, at - LEAD_US), selection: null, clicks: [] });
@@ -44,7 +44,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
   const { dots, tried } = allTrials(shown);
-  // With a rule off, a failure is often only a few trials away, so coverage is shown only once such a hunt has ended without one.
+  // With a rule off, a failure is often only a few trials away, so coverage is shown only once such a search has ended without one.
   const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
   const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);
@@ -140,12 +140,12 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   );
 }
 
-/** True if the user may choose the hunt's goal and scenario. A hunt about one rule has both fixed. */
+/** True if the user may choose what the search counts as a failure, and in which scenario. A search about one rule has both fixed. */
 function hasChoices(request: HuntRequest): boolean {
   return 'scenario' in request ? request.brokenRule === undefined : 'drawn' in request;
 }
 
-/** Returns the story that is known to fail without the hunt's rule; null once the hunt has found a failure of its own. */
+/** Returns the story that is known to fail with the searched rule off; null once the search has found a failure of its own. */
 function knownFailureOf({ plan, state, earlier }: HuntSessionState): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
   return hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
@@ -177,7 +177,7 @@ function sentenceOf({ plan, state, earlier, error }: HuntSessionState): string {
   );
 }
 
-/** Runs the hunt only while its screen is mounted and the tab is visible. Also pauses the open run behind the screen. */
+/** Runs the search for failures only while its screen is mounted and the tab is visible. Also pauses the open run behind the screen. */
 function useWhileVisible(session: HuntSession): void {
   const { controller } = usePage();
   useEffect(() => {
@@ -211,7 +211,7 @@ function titleOf(plan: HuntPlan): string {
   return usesRandomScenarios(plan) ? titleIn(search.drawn) : say.header.hunt;
 }
 
-/** The hunt screen's header. Its Copy link button links to the failing run, and is disabled until there is one. */
+/** The header of the search for failures. Its Copy link button links to the failing run, and is disabled until there is one. */
 function HuntHeader({ title, failing }: { title: string; failing: FailingRun | null }) {
   const page = usePage();
   const copyLink = ({ scenario, finding, print }: FailingRun) =>

@@ -10,7 +10,7 @@ import type { HuntSearchOptions } from './session.ts';
 const SECONDS = [1, 2, 5, 10, 30, 60];
 const FIRST_MS = 5_000;
 
-/** The form that chooses which scenarios a hunt searches, and what counts as a failure. */
+/** The form that chooses in which scenarios to search for a failing run, and what counts as a failure. */
 export function SearchForm({
   plan,
   onChange,
@@ -47,7 +47,10 @@ export function SearchForm({
   );
 }
 
-/** Invalid input leaves the hunt running with its current seed, which the field shows again when it loses focus. */
+/**
+ * The input for the search's seed. Invalid input leaves the search running with its current seed, which the field shows again when it loses
+ * focus.
+ */
 function SeedField({ seed, onChange }: { seed: number; onChange: (seed: number) => void }) {
   return (
     <label>

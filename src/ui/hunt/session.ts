@@ -16,8 +16,8 @@ import type { FailurePicture } from './failure-picture.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 
 /**
- * The budget of a hunt in random scenarios, about 1,500 trials. With no rule off a failure is rare: some planted bugs take hundreds of
- * trials.
+ * The budget of a search for failures in random scenarios, about 1,500 trials. With no rule off a failure is rare: some planted bugs take
+ * hundreds of trials.
  */
 const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
 
@@ -25,25 +25,25 @@ export type TrialsSoFar = Pick<HuntState, 'dots' | 'tried'>;
 
 const NO_TRIALS: TrialsSoFar = { dots: [], tried: EMPTY_COVERAGE };
 
-/** The fields of a hunt's plan that the user may change. */
+/** The settings of a search for failures that the user may change. */
 export type HuntSearchOptions = Pick<HuntPlan, 'goal' | 'seed'>;
 
 export interface HuntSessionState {
   readonly plan: HuntPlan;
   readonly state: HuntState;
-  /** The trials from before the user pressed "Hunt on" to continue the hunt. */
+  /** The trial runs from before the user pressed "Hunt on" to continue the search. */
   readonly earlier: TrialsSoFar;
   /** The illustration of the failure; null until shrinking is over. */
   readonly damage: FailurePicture | null;
   readonly error: string | null;
 }
 
-/** Returns all trials of the hunt, from both before and after the user pressed "Hunt on". */
+/** Returns all trial runs of the search, from both before and after the user pressed "Hunt on" to continue it. */
 export function allTrials({ earlier, state }: HuntSessionState): TrialsSoFar {
   return { dots: [...earlier.dots, ...state.dots], tried: addCoverage(earlier.tried, state.tried) };
 }
 
-/** True if the hunt searches randomly generated scenarios: it has no scenario of its own, and no rule off. */
+/** True if failures are searched for in randomly generated scenarios: the plan has no scenario of its own, and no rule off. */
 export function usesRandomScenarios({ scenario, off }: HuntPlan): boolean {
   return scenario === null && off.length === 0;
 }
@@ -69,8 +69,8 @@ function shrunkOf({ phase, shrunk }: HuntState): ShrunkRun | null {
 const sessions = new WeakMap<HuntRequest, HuntSession>();
 
 /**
- * Returns the session of a hunt request, creating it once. A session outlives its screen, so the user can watch one of its runs and come
- * back.
+ * Returns the session of a requested search for failures, creating it once. A session outlives its screen, so the user can watch one of its
+ * runs and come back.
  */
 export function sessionFor(page: Page, request: HuntRequest): HuntSession {
   const session = sessions.get(request) ?? new HuntSession(page, request);
@@ -78,7 +78,7 @@ export function sessionFor(page: Page, request: HuntRequest): HuntSession {
   return session;
 }
 
-/** Runs one hunt in the page's workers, and holds its state. It computes only between `resume` and `pause`. */
+/** Runs one search for a failing run (a hunt) in the page's workers, and holds its state. It computes only between `resume` and `pause`. */
 export class HuntSession {
   readonly store;
   private pool: Pool<HuntJob, HuntAnswer> | null = null;

@@ -5,9 +5,12 @@ import { svgOf } from './svg.ts';
 /** The file format in which a pane is exported as an image. */
 export type PictureFormat = 'png' | 'svg';
 
-/** The selector of the footer with a story's verbs or a lesson's buttons. An exported image ends above that footer. */
+/** The selector of the footer with a story's action buttons or a lesson's buttons. An exported image ends above that footer. */
 const FOOT = '.story-foot, .lesson-foot';
-/** The controls that a picture leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is off. */
+/**
+ * The controls that an exported image leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is
+ * off.
+ */
 const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
 /** Exports one pane as it looks now, with its fonts: as a PNG of twice its size, or as an SVG of shapes and text. */
@@ -43,7 +46,7 @@ export async function embeddedFonts(): Promise<string> {
       const bytes = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte));
       return cssText.replace(path, `data:font/woff2;base64,${btoa(bytes.join(''))}`);
     });
-  // Without the network, a picture falls back to the system's fonts.
+  // If a font cannot be fetched, the exported image falls back to the system's fonts.
   return (await Promise.all(faces.map((face) => face.catch(() => '')))).join('');
 }
 

@@ -107,7 +107,10 @@ function drawPseudoElement(element: Element, which: '::before' | '::after', into
 
 let gradients = 0;
 
-/** Two gradients carry meaning: hatching (at 135°, with stops in pixels), and a colour scale (with evenly spaced stops). */
+/**
+ * Converts a CSS gradient to an SVG fill. Only two kinds are kept: hatching (at 135°, with stops in pixels), and a colour scale (with
+ * evenly spaced stops).
+ */
 function gradientOf({ backgroundImage }: CSSStyleDeclaration, into: Element): string {
   const isHatching = backgroundImage.startsWith('repeating-linear-gradient(135deg');
   if (!isHatching && !/^linear-gradient\((to right|90deg)/.test(backgroundImage)) return 'none';

@@ -32,7 +32,7 @@ export interface Drawing {
     readonly look: 'arrives' | 'slow' | 'lost' | 'waits';
     readonly colour?: string;
   }[];
-  /** A mark without a `number` is a small dot. */
+  /** The marks of events on the lanes. A mark without a `number` is a small dot. */
   readonly marks: readonly {
     readonly box: Rect;
     readonly dot: Point;

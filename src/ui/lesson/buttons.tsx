@@ -19,7 +19,7 @@ export function ContinueButton({ navigation: { label, go, isOver } }: { navigati
   );
 }
 
-/** The lesson's Back button. It uses `aria-disabled`, since a disabled button would lose the focus at the first stop. */
+/** The lesson's Back button. It uses `aria-disabled`, since a disabled button would lose the focus at the start of the lesson. */
 export function BackButton({ navigation: { back, canGoBack } }: { navigation: Navigation }) {
   return (
     <button

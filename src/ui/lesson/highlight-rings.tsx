@@ -29,7 +29,7 @@ export function HighlightRings({ at }: { at: string | undefined }) {
       for (const each of pointed) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
       pointed = all;
-      // Scroll the element into view only when the layout has changed, so that the reader can scroll away.
+      // Scroll the element into view only when the layout has changed, so that the user can scroll away.
       const before = layout;
       layout = all[0] === undefined ? [] : layoutAround(all[0]);
       if (all[0] !== undefined && !samePlain(layout, before)) reveal(all[0]);

@@ -5,7 +5,7 @@ import { stopsOf, type Lesson } from '../state/lesson.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
-/** The lesson's slider. Its stops are evenly spaced, and a released drag snaps to the nearest stop. */
+/** The lesson's slider. The points at which the lesson pauses (its stops) are evenly spaced, and a released drag snaps to the nearest. */
 export function LessonSlider({ lesson }: { lesson: Lesson }) {
   const { controller, store } = usePage();
   const input = useRef<HTMLInputElement>(null);

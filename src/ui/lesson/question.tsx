@@ -9,7 +9,7 @@ interface Props {
   readonly question: Question;
 }
 
-/** The answer buttons of a lesson's question, shown instead of the slider. A guess plays on to the stop that reveals the answer. */
+/** The answer buttons of a lesson's question, shown instead of the slider. A guess plays the lesson on to where the answer is revealed. */
 export function AnswerOptions({ lesson: { run, index, move, guess }, question }: Props) {
   const { controller, store } = usePage();
   const pick = (id: string) => {
@@ -29,7 +29,7 @@ export function AnswerOptions({ lesson: { run, index, move, guess }, question }:
   );
 }
 
-/** Says whether the reader's guess was right. It replaces the answer buttons, so that the stop keeps its own sentence. */
+/** Says whether the user's guess at a lesson's question was right. It replaces the answer buttons, so that the lesson's sentence stays. */
 export function GuessFeedback({ lesson: { run, guess }, question: { options, right } }: Props) {
   const answer = translateStory(run.id, options[right]?.[0] ?? '');
   const [chosen = '', reply] = options[guess ?? '']?.map((words) => translateStory(run.id, words)) ?? [];

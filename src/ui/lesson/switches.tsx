@@ -9,7 +9,10 @@ import { canPressSwitch, pressSwitch } from '../state/your-turn.ts';
 import { say, translateStory } from '../strings/index.ts';
 import './switches.css';
 
-/** The switches of a Your turn stop, shown instead of the slider. They use `aria-disabled`, since a disabled button loses the focus. */
+/**
+ * The switches with which the user acts on the run in a lesson's "Your turn" exercise, shown instead of the slider. They use
+ * `aria-disabled`, since a disabled button loses the focus.
+ */
 export function YourTurnSwitches({ switches, story }: { switches: readonly Switch[]; story: string }) {
   const page = usePage();
   const pressed = useUi(({ commands, shownAt }) =>
@@ -60,8 +63,8 @@ export function YourTurnSwitches({ switches, story }: { switches: readonly Switc
 }
 
 /**
- * Returns which switches can act now. The engine is asked again for each shown frame, and answers in order. `isBusy` lets a script wait for
- * the answers while the run is paused.
+ * Returns which of a lesson's switches can act now. The engine is asked again for each shown frame, and answers in order. `isBusy` lets a
+ * script wait for the answers while the run is paused.
  */
 function useAble(switches: readonly Switch[]) {
   const page = usePage();

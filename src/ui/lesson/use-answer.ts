@@ -11,16 +11,16 @@ import { currentAnswer } from '../state/your-turn.ts';
 import { translateStory } from '../strings/index.ts';
 
 /**
- * How long, in real time, a new state of a Your turn stop must last before its sentence is shown. The question waits longer, since it
- * mostly occurs briefly between two answers.
+ * How long, in real time, a new state in a lesson's "Your turn" exercise must last before its sentence is shown. The question waits longer,
+ * since it mostly occurs briefly between two answers.
  */
 const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
 
 type Told = ReturnType<typeof useTrueAnswer>;
 
 /**
- * Returns the sentence that replaces the question of a Your turn stop; null while the question is shown. An outdated answer gets the kind
- * `passed`: it fades, but keeps its space.
+ * Returns the sentence that replaces the question of a lesson's "Your turn" exercise; null while the question is shown. An outdated answer
+ * gets the kind `passed`: it fades, but keeps its space.
  */
 export function useYourTurnAnswer(lesson: Lesson): Told {
   const answer = useTrueAnswer(lesson);

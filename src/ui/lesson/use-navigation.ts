@@ -8,7 +8,7 @@ import { say, translateStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
-/** Where a lesson's buttons lead after its last stop and before its first. Without `onward`, the last button restarts the lesson. */
+/** Where a lesson's buttons lead after its end and before its start. Without `onward`, the last button restarts the lesson. */
 export interface AdjacentLessons {
   readonly onward?: { readonly label: string; readonly open: () => void };
   readonly openPrevious?: (() => void) | undefined;
@@ -32,7 +32,7 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: AdjacentL
     const { index, move, isOpen, endsPath = false } = lesson;
     if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
-    // A second press of Continue, while the run still plays to a stop, jumps to that stop.
+    // A second press of Continue, while the lesson still plays to its next pause, jumps there.
     else if (move !== null) void goToStop(controller, move.to);
     else if (index === questionStopIndex(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
@@ -70,7 +70,7 @@ function isChanging({ move }: Lesson, isOpening: boolean): boolean {
 
 function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
   if (!lesson.isOpen) return last;
-  // Before a stop's question, use the generic label: the stop's own label names an action that comes only after the question.
+  // Before a lesson asks its question, use the generic label: the specific label names an action that comes only after the question.
   if (lesson.index === questionStopIndex(lesson) && !lesson.isAsking) return say.lesson.go;
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
@@ -97,8 +97,8 @@ function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
     const by = KEYS[key];
     const taken = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
     if (by === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
-    // In full screen, a presenter's remote (Page Up and Down) always works: a speaker cannot move the focus, and needs the remote after a
-    // path's last stop too.
+    // In full screen, a presenter's remote (Page Up and Down) always works: a speaker cannot move the focus, and needs the remote after the
+    // last lesson has ended too.
     const isRemote = key.startsWith('Page') && isFullScreen();
     if (!isRemote && (!isOpen || (target instanceof Element && target.closest(taken) !== null))) return;
     event.preventDefault();

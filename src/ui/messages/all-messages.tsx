@@ -78,7 +78,7 @@ function useDiagramQueries(): void {
 
 interface Props {
   readonly note: string | null;
-  /** True while the last action's flow is still being computed, and may yet replace this diagram. */
+  /** True while the sequence diagram of the last action is still being computed, and may yet replace this diagram. */
   readonly isBehind: boolean;
   readonly children?: ReactNode;
 }

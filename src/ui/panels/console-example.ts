@@ -9,8 +9,8 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * Sends the console example's lines one by one, and runs until each is answered. If the run cannot continue, it first seeks back, as a
- * verb's button does. A refusal ends the example, and so does any user action on the run.
+ * Sends the console example's lines one by one, and runs until each is answered. If the run cannot continue, it first seeks back, as an
+ * action button does. A refusal ends the example, and so does any user action on the run.
  */
 export async function runExample(controller: Controller): Promise<void> {
   const { store } = controller.run;

@@ -23,8 +23,8 @@ export function InspectorFacts({
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
-  // Skip the group that another component shows: `Blame` has what holds a changefeed back, and `FollowerProgressTable` a Region's follower
-  // progress.
+  // Skip the group that another component shows: `LagCause` has what holds a changefeed back, and `FollowerProgressTable` a Region's
+  // follower progress.
   const shownElsewhere = tell([
     'inspect.label',
     inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',

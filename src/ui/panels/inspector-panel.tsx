@@ -80,8 +80,8 @@ export function InspectorPanel() {
 }
 
 /**
- * Formats an inspection as the stage does: each peer is named by its store, and timestamps are short. The facts themselves keep peer ids,
- * on which scripts rely.
+ * Formats an inspection for display: each peer is named by its store, and timestamps are short. The engine's facts keep peer ids, on which
+ * scripts rely.
  */
 function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
   const region = regionOf(inspection.ref);

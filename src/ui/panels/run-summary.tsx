@@ -16,7 +16,7 @@ const PRIMER = 'resolved-ts';
 
 type Config = ScenarioDoc['config'];
 
-/** The timers that decide most durations on the page. */
+/** The rows of the table of timers: the timeouts and intervals that decide most durations on the page. */
 const ROWS: Readonly<Record<keyof typeof say.timers.rows, (config: Config) => string>> = {
   election: ({ raft }) =>
     say.timers.between(

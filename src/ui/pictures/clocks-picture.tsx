@@ -34,7 +34,8 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
   const top = hasLabels ? 1.7 * em : 0.4 * em;
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
-  // Guard against a negative height: in a lesson the container is very short at first, until this drawing replaces the receipt.
+  // Guard against a negative height: in a lesson the container is very short at first, until this drawing replaces the comparison of values
+  // (the receipt).
   const rowH = Math.max(0, axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
   // Leave room on the left: a max-ts tag is drawn left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;

@@ -28,7 +28,7 @@ export function timestampScaleOf(
     places.push((places[index] ?? 0) + Math.max(gap, written.has(ts) && written.has(before) ? 1.6 : 0.25));
   }
   const whole = Math.max(5, places.at(-1) ?? 0);
-  // Centring would slide a stopped clock to the left while the others run on.
+  // Keep the scale anchored at the left: centring would slide a stopped clock to the left while the others run on.
   const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
   const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
   const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;

@@ -7,7 +7,10 @@ import { CaptureHandles } from './capture-handles.tsx';
 import { DdlGatePicture, layoutDdlGates } from './gate-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';
 
-/** Shows the table lanes on the stage, in place of the resolved-ts view (tide). A click on a table or its lane offers schema changes. */
+/**
+ * Shows the picture of schema changes, a lane for each table, in the story's main view. A click on a table or its lane offers schema
+ * changes.
+ */
 export function DdlGateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
   return (
     <SizedContainer>

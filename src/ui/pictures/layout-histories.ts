@@ -5,12 +5,12 @@ import { boldTextWidth } from './drawing.tsx';
 
 export type HistoriesLayout = ReturnType<typeof layoutHistories>;
 
-/** Below this width there is no column of labels, and no TSO map. */
+/** Below this width the picture of upstream and downstream commits has no column of labels, and no TSO map. */
 const WIDE_PX = 640;
 
 /**
  * Lays out the upstream and downstream rows in a band that the syncpoint divides, and after a disaster the recovery tool's cards below.
- * `axisX` is where the stage's key axis begins.
+ * `axisX` is the x at which the key axis of the cluster's drawing begins.
  */
 export function layoutHistories(
   { txns, commits, pairs, isLost, rightSum }: Histories,
@@ -89,7 +89,7 @@ export function layoutBetween(from: HistoriesLayout, to: HistoriesLayout, share:
   };
 }
 
-/** How many commits have room for their sums in `w` pixels. A box that is too narrow would be blank. */
+/** Returns how many boxes for downstream commits fit in `w` pixels, from 1 to 4, if each must be wide enough to show the bank's total `sum`. */
 function boxesIn(w: number, sum: number | null, em: number): number {
   return clamp(Math.floor(w / (boldTextWidth(String(sum ?? 1_000), em) + 6)), 1, 4);
 }

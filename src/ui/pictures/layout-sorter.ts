@@ -16,8 +16,8 @@ import { accountNumber } from '../subjects/accounts.ts';
 export type SorterLayout = ReturnType<typeof layoutSorter>;
 
 /**
- * Lays out the sorter picture: waiting commits stack up from the fixed watermark line, and sent commits are below it. The columns are those
- * of the stage.
+ * Lays out the sorter picture: waiting commits stack up from the fixed watermark line, and sent commits are below it. The columns are the
+ * Regions of the cluster's drawing.
  */
 export function layoutSorter(
   view: SorterView,

@@ -9,7 +9,7 @@ import type { Clock } from '../subjects/clocks.ts';
 
 type Tag = NonNullable<ReturnType<typeof layoutTag>>;
 
-/** The width of the stores' names, in em. */
+/** The width reserved for the stores' names left of the clocks, in em. */
 const NAMES_EM = 5.6;
 
 /** Lays out a max-ts tag, which points at its timestamp from the left. A tag without a timestamp is placed at the left edge. */

@@ -17,7 +17,7 @@ const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, Tone>> = {
   busy: 'water',
 };
 
-/** A row for each store and a column for each Region, as on the stage. */
+/** A simplified drawing of the cluster, with a row for each store and a column for each Region. */
 export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sheet: DrawingArea }) {
   const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
   return (

@@ -25,7 +25,7 @@ export function RelayStage({
   const { controller } = usePage();
   const { isPhone } = useDisplayMode();
   const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
-  // Both halves show the same moment, or the saving would depend on the machine.
+  // Draw both runs at the same simulated time, or the traffic saved would depend on how fast this machine computes each.
   const [picture, other] = useMemo(() => {
     const baseline = compared?.baseline ?? null;
     return compared === null || baseline === null

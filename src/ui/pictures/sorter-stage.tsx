@@ -17,7 +17,7 @@ interface Props {
   readonly layout: SorterLayout;
 }
 
-/** Shows one capture's sorter on the stage: each Region's resolved ts, and the commits that wait, pass the watermark and are sent. */
+/** Shows one capture's sorter: each Region's resolved ts, and the commits that wait, pass the watermark and are sent. */
 export function SorterStage({ axis, layout: stage, frame, changefeed, staging, state }: RowProps) {
   const view = state.sorter;
   if (view === null) return null;

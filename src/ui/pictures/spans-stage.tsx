@@ -9,7 +9,7 @@ import { layoutSpans } from '../subjects/layout-spans.ts';
 import { SpansPicture } from './spans-picture.tsx';
 import { SizedContainer } from './subject-picture.tsx';
 
-/** The spans in place of the stage's lanes: a capture can be chosen, and a span dragged to another capture. */
+/** The interactive picture of a changefeed's spans: a capture can be selected, and a span dragged to another capture. */
 export function SpansStage({ picture, frame }: { picture: Picture; frame: Frame }) {
   const { controller } = usePage();
   const { changefeed, captures, columns } = picture;

@@ -16,7 +16,7 @@ import { bankReceiptAt } from '../causes/receipt.ts';
 import type { RowProps } from '../stage/stage-button.tsx';
 import { currentComparison } from '../state/baseline.ts';
 
-/** The picture of a story's subject on the stage, with whatever can be dragged in it. */
+/** The picture that a story has chosen for its topic, such as clocks, accounts or spans, with its click and drag targets. */
 export function StageSubject({
   subject,
   changefeed,

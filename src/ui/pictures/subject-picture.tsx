@@ -18,7 +18,10 @@ import { SpansPicture } from './spans-picture.tsx';
 import './drawing.css';
 import './subject.css';
 
-/** The picture of a story's subject: on the stage, in each half of the "Now break it" screen, and as a thumbnail. It fills its parent. */
+/**
+ * Draws the picture that a story has chosen for its topic, filling its parent. Used in the main view, in each half of the "Now break it"
+ * screen, and as a thumbnail.
+ */
 export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
   return <SizedContainer hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</SizedContainer>;
 }

@@ -8,8 +8,8 @@ import { layoutBetween, type HistoriesLayout } from './layout-histories.ts';
 const GLIDE_MS = 800;
 
 /**
- * Animates the layout of the histories picture when a new syncpoint rearranges it. Only lessons animate, so that the reader can follow the
- * syncpoint's line.
+ * Animates the picture of upstream and downstream commits when a new syncpoint rearranges it. Only lessons animate, so that the user can
+ * follow the syncpoint's line.
  */
 export function useAnimatedLayout(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
   const isWanted = useUi((state) => !state.reducedMotion && openLessonOf(state) !== null);

@@ -5,16 +5,16 @@ import type { Reader } from './readers.ts';
 
 export interface PlacedReader {
   readonly reader: Reader;
-  /** The part of the key axis reserved for this reader alone. */
+  /** The part of the key axis reserved for this read client alone. */
   readonly slot: Pick<Rect, 'x' | 'w'>;
   readonly pill: Rect;
-  /** The box of the reader's zone. */
+  /** The box of the read client's zone. */
   readonly zone: Rect;
-  /** The y of the labels on a read's path, between the zone's stores and the reader's pill. */
+  /** The y of the labels on a read's path, between the zone's stores and the read client's pill. */
   readonly wordsY: number;
 }
 
-/** Places the readers, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. */
+/** Places the read clients, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. */
 export function layoutReaders(
   readers: readonly Reader[],
   { layout, axis }: Pick<Scene, 'layout' | 'axis'>,
@@ -27,7 +27,7 @@ export function layoutReaders(
   };
 
   const slotW = header.w / readers.length;
-  // Leave room right of the reader's pill for the line from a stuck safe ts to its cause.
+  // Leave room right of the read client's pill for the line from a stuck safe ts to its cause.
   const [w, h] = [
     Math.min(slotW - (slotW > 160 ? 22 : 4), Math.max(170, 280 * unit)),
     Math.round(Math.max(22, 30 * unit)),

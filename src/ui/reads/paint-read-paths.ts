@@ -20,12 +20,12 @@ import { readersAt } from './readers.ts';
 import { readToDraw, describeReadTrouble } from './read-path.ts';
 
 const DASHES = [4, 3];
-/** A response of at least this many bytes is drawn as a wide arrow. */
+/** A response of at least this many bytes is drawn as a wider arrow, and labelled with its size if it crosses zones and there is room. */
 const LARGE_BYTES = 4_000;
 
 /**
- * Paints the path of one read per reader: the request as a thin arrow, a read index dashed, and the response as a wide arrow, magenta if it
- * crosses zones and is billed.
+ * Paints the path of one read per read client: the request as a thin arrow, a read index dashed, and the response as a wide arrow, magenta
+ * if it crosses zones and is billed.
  */
 export function paintReadPaths(context: PaintContext): void {
   const { frame, state, axis, now } = context;
@@ -42,7 +42,10 @@ class WayPainter {
   private readonly colour: string;
   /** The distance between two parallel tracks of a read's path, in pixels. */
   private readonly pitch: number;
-  /** The x of track 0 at the reader's pill, and in `cellX` at the Region's cells. Both are right of the middle, where cells have no text. */
+  /**
+   * The x of the response's arrow at the read client's pill, and in `cellX` at the Region's cells. Both tend to the right, where cells have
+   * no text.
+   */
   private readonly pillX: number;
   private readonly cellX: number;
 
@@ -102,7 +105,7 @@ class WayPainter {
     return storesById(this.context.frame.stores).get(store)?.az !== this.placed.reader.az;
   }
 
-  /** Returns the ends of a track from the reader's pill to a store's cell, edge to edge; null if the store has no row. */
+  /** Returns the ends of an arrow from the read client's pill to a store's cell, edge to edge; null if the store has no row. */
   private between(store: StoreId, track: number): readonly [Point, Point] | null {
     const line = this.lineOf(store);
     if (line === undefined) return null;
@@ -187,7 +190,7 @@ class WayPainter {
       drawText(context, size, x, placed.wordsY - 4, lettering);
   }
 
-  /** Writes a label left of a track, shortened or omitted to fit the reader's share of the axis. */
+  /** Writes a label left of one of a read's arrows, shortened or omitted to fit the read client's share of the axis. */
   private label(
     words: string,
     track: number,

@@ -35,8 +35,8 @@ interface Levels extends SafeTsColumn {
 }
 
 /**
- * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts of one
- * reader's zone. A stale read within the dark fill is answered in that zone.
+ * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts in one read
+ * client's zone. A stale read within the dark fill can be answered in that zone.
  */
 export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease): void {
   const { layout, frame, state, axis, colours, now } = context;
@@ -126,7 +126,10 @@ function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (
   }
 }
 
-/** Paints a line at the past moment that the reader asks for, with a dot for each of its newest reads: filled if a replica answered alone. */
+/**
+ * Paints a line at the past moment that a client's stale reads ask for, with a dot for each of its newest reads: filled if a replica
+ * answered alone, red if the read failed.
+ */
 function paintStaleReads(
   context: PaintContext,
   box: Rect,

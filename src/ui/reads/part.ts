@@ -1,4 +1,4 @@
-/** The code that the stage loads on demand for a run with readers. */
+/** The drawing code that is loaded on demand for a run with read clients. */
 export { paintSafeTide } from './paint-safe-tide.ts';
 export { paintReadPaths } from './paint-read-paths.ts';
 export { readAgeAxisDepth, readPlots } from './plots.ts';

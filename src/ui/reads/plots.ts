@@ -36,7 +36,10 @@ import { quantile } from 'd3-array';
 
 const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
-/** Returns the range of the age axis for reads: enough for the moment that the shown reader asks for, and for the oldest visible safe ts. */
+/**
+ * Returns the range of the age axis for reads: enough for the moment that the shown read client asks for, and for the oldest visible safe
+ * ts.
+ */
 export function readAgeAxisDepth({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
@@ -54,7 +57,7 @@ export function readPlots(context: PaintContext, axis: TimeAxis, depth: Scale, e
 }
 
 /**
- * Returns a reader's reads since `from`. The sampled history is a tenth of a second behind the frame, so the frame's newest reads are
+ * Returns a read client's reads since `from`. The sampled history is a tenth of a second behind the frame, so the frame's newest reads are
  * added.
  */
 function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
@@ -131,8 +134,8 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
 }
 
 /**
- * Marks a reader's periods without an answer, in the reader's own strip at the top of the plot. `valueAt` gives the strip's upper edge for
- * 0, and its lower edge for 1.
+ * Marks a read client's periods without an answer, in the client's own strip at the top of the plot. `valueAt` gives the strip's upper edge
+ * for 0, and its lower edge for 1.
  */
 function silenceLayers(
   context: PaintContext,
@@ -181,8 +184,8 @@ function titleNotes({ layout: { latency: box, header, isStacked }, colours }: Pa
 }
 
 /**
- * Returns the large numbers beside the playhead, spaced apart: the longest wait of the unanswered readers, and below it each other reader's
- * typical latency.
+ * Returns the large numbers beside the playhead, spaced apart: the longest wait of the read clients that get no answer, and below it each
+ * other client's typical latency.
  */
 function figures(
   context: PaintContext,
@@ -236,7 +239,7 @@ function figures(
   });
 }
 
-/** Plots the age of the safe ts in the reader's zone, with age increasing downwards as in the resolved-ts view (tide). */
+/** Plots the age of the safe ts in a read client's zone, with age increasing downwards as in the resolved-ts view (tide). */
 function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
   const { colours, layout, frame, unit, now } = context;
   const words = say.reads;

@@ -18,7 +18,7 @@ import type { Reader } from './readers.ts';
 import './reads.css';
 import { min } from 'd3-array';
 
-/** Shows the readers as pills in their zones, and below the zones each reader's latency and monthly cost. */
+/** Shows the read clients as pills in their zones, and below the zones each client's latency and monthly cost. */
 export function ReaderRows(props: RowProps) {
   const { layout, frame, state } = props;
   const { header, readCosts } = layout;
@@ -89,7 +89,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
   const words = say.reads.costs;
   const time = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
   const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
-  // A reader that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
+  // A read client that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
   const usual = ({ typical, ended }: Reader) =>
     typical === null ? (min(ended, readLatencyUs) ?? 0) : readLatencyUs(typical);
   const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
@@ -125,7 +125,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
   );
 }
 
-/** Two bars for a read's latency, the wait for a timestamp and the rest, on the scale of the slowest reader. */
+/** Two bars for a read's latency, the wait for a timestamp and the rest, on the scale of the slowest read client. */
 function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: number }) {
   const { costs, way } = say.reads;
   const stampUs = (read.stampedAt ?? read.at) - read.at;
@@ -151,7 +151,7 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
   );
 }
 
-/** Shows a reader's monthly cost. A reader without answers shows none, since it would look like the cheapest. */
+/** Shows a read client's monthly cost. A client without answers shows none, since it would look like the cheapest. */
 function Bill({ reader: { typical, history }, isRoomy }: { reader: Reader; isRoomy: boolean }) {
   const rates = history?.rates ?? null;
   if (typical === null || rates === null) return <small>–</small>;

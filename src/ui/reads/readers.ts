@@ -7,20 +7,20 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 
-/** A read counts as recent for this long after it ends; older reads do not affect the reader's state. */
+/** A read counts as recent for this long after it ends. A read client's displayed state and typical latency use its recent reads. */
 const RECENT_US = 2 * US_PER_S;
 /** The number of recent reads whose median is the typical latency; small, so that the value follows a change at once. */
 const TYPICAL_OF = 5;
 const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
 
-/** A reader as the stage and the chart show it. */
+/** A read client, with the state and colour in which the cluster's drawing and the chart show it. */
 export interface Reader extends ReaderRow {
-  /** The reader's colour, as a key of the palette. */
+  /** The read client's colour, as a key of the palette. */
   readonly colour: (typeof COLOURS)[number];
   readonly state: 'down' | 'paused' | 'early' | 'silent' | 'failing' | 'idle' | 'answered';
   /** The reads that ended recently, oldest first. */
   readonly recent: readonly ReadRow[];
-  /** The recent answered read of median latency; null unless the state is `answered`. */
+  /** The read of median latency among the last few that were answered; null unless the state is `answered`. */
   readonly typical: ReadRow | null;
   readonly history: ReaderHistory | undefined;
 }
@@ -53,7 +53,7 @@ function stateOf(
 ): Reader['state'] {
   const newest = recent.at(-1);
   if (startsAt !== null && open === null) return 'early';
-  // A reader that waited in vain and tries again is `silent`; a reader that is refused at once is `failing`.
+  // A read client that waited in vain and tries again is `silent`; one that is refused at once is `failing`.
   if (newest?.trouble && !(isSilent && readLatencyUs(newest) > RECENT_US)) return 'failing';
   if (isSilent) return 'silent';
   return newest === undefined ? 'idle' : 'answered';
@@ -63,7 +63,7 @@ export function readLatencyUs({ at, until }: ReadRow): number {
   return (until ?? at) - at;
 }
 
-/** True if the read has only just ended, so that the stage still looks as it did during the read. */
+/** True if the read has only just ended, so that the cluster's drawing still looks as it did during the read. */
 export function hasJustEnded({ until }: ReadRow, now: SimTime): boolean {
   return now - (until ?? now) < RECENT_US / 4;
 }
@@ -72,7 +72,10 @@ export function isUnanswered({ state }: Reader): boolean {
   return state === 'silent' || state === 'failing';
 }
 
-/** Returns the reader whose zone the resolved-ts view (tide) shows: the chosen reader, else the first that does stale reads, else the first. */
+/**
+ * Returns the read client whose zone the resolved-ts view (tide) shows: the chosen one, else the first that does stale reads, else the
+ * first.
+ */
 export function shownReader(readers: readonly Reader[], chosen: string | null): Reader | undefined {
   return (
     readers.find(({ id }) => id === chosen) ??
@@ -82,8 +85,8 @@ export function shownReader(readers: readonly Reader[], chosen: string | null): 
 }
 
 /**
- * Returns how far in the past a reader reads; null if it reads the present. For bounded staleness, this is the age of a typical recent
- * read.
+ * Returns how far in the past a read client reads; null if it reads the present. For bounded staleness, this is the age of a typical recent
+ * read, or null without one.
  */
 export function requestedStalenessUs({ stalenessUs, bounded, typical }: Reader): number | null {
   if (stalenessUs === 0) return null;

@@ -39,7 +39,7 @@ export function safeTsColumns(frame: Frame, columns: readonly Column[], zone: Zo
   });
 }
 
-/** The replica in a reader's zone that is furthest behind, among the Regions that it reads. */
+/** Returns the replica with the oldest safe ts in a read client's zone, among the Regions that the client reads. */
 export function oldestSafeTsInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undefined {
   const [stores, regions] = [storesById(frame.stores), regionsById(frame.regions)];
   const isOwn = ({ store, region }: SafeTsRow) => {

@@ -10,7 +10,10 @@ interface Props {
   readonly onChange: (points: EntityRef | undefined) => void;
 }
 
-/** A menu that chooses what a caption points at: its current target, the selection, a part of the stage that cannot be selected, or nothing. */
+/**
+ * A menu that chooses what a caption points at: its current target, the selection, a part of the drawing that cannot be selected, or
+ * nothing.
+ */
 export function CaptionTargetField({ points, onChange }: Props) {
   const selected = useUi(({ selection }) => captionTargetOf(selection));
   const withIds = useRealIds();

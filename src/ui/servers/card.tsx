@@ -17,10 +17,7 @@ const WIDTHS = {
   double: 'w-[520px]',
 } as const;
 
-/**
- * A server's card, as a button: a click selects the server, and a right click opens its actions. A server that is not up is hatched, as on
- * the stage.
- */
+/** A server's card, as a button: a click selects the server, and a right click opens its actions. A server that is not up is hatched. */
 export function Card({
   refName,
   title,

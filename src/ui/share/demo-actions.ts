@@ -14,7 +14,7 @@ import type { JsonObject } from '../../scenario/document/sparse.ts';
  * opens.
  */
 
-/** A call of the Playwright driver's method for one of the four verb buttons, with its arguments. */
+/** A call of the Playwright driver's method for one of the four main action buttons, with its arguments. */
 export interface VerbCall {
   readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture';
   readonly target: JsonObject;
@@ -22,7 +22,7 @@ export interface VerbCall {
 
 export interface DemoAction {
   readonly command: ScenarioCommand;
-  /** The driver call that clicks a verb's button; null if the action has to be typed as text. */
+  /** The Playwright driver's call that clicks the action's button; null if the action has to be typed as text. */
   readonly verb: VerbCall | null;
 }
 
@@ -32,7 +32,7 @@ export interface RunWithClicks {
   readonly isClick: (command: ScenarioCommand) => boolean;
   /** True if a click makes the run continue past its end, as in every run but that of an imported cluster. */
   readonly continues: boolean;
-  /** The times at which a merge froze a Region, if the verb buttons send test writes; otherwise null. */
+  /** The times at which a merge froze a Region, if the action buttons also send a test write in this run; otherwise null. */
   readonly freezes: readonly SimTime[] | null;
 }
 
@@ -79,7 +79,7 @@ function verbOf(command: ScenarioCommand, run: RunWithClicks): VerbCall | null {
     : { method: 'merge', target: { region, target: command.target } };
 }
 
-/** True if the verb's button would send exactly the test write that the operation has, or none where it has none. */
+/** True if clicking the operation's button would send exactly the test write that the operation has, or none where it has none. */
 function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: RunWithClicks): boolean {
   const write = testWriteOf(operation, commands);
   if (freezes === null || write === undefined) return freezes === null && write === undefined;

@@ -128,7 +128,8 @@ function written(scenario: ScenarioDoc): JsonObject {
 function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefined): Step[] {
   const scriptEnd = scenario.commands.at(-1)?.at ?? 0;
   const stopAt = stop === undefined ? -1 : actions.indexOf(stop);
-  // A verb that must keep the script's later commands makes the driver open the dock. From then on, every click keeps the script.
+  // A button click that must keep the script's later commands makes the driver open the tool panel (dock). From then on, every click keeps
+  // the script.
   const opensDock = actions.findIndex(
     ({ command, verb }, i) => verb !== null && (command.at < scriptEnd || i < stopAt),
   );

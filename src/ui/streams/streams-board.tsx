@@ -11,7 +11,7 @@ import './streams.css';
 import { BalanceByStageStrip } from './balance-by-stage-strip.tsx';
 
 /**
- * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered verb button
+ * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered action button
  * would act.
  */
 export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefined }) {

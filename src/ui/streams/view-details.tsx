@@ -19,7 +19,7 @@ export function ViewDetails({
   streams: readonly StreamRow[];
   stream: StreamRow;
   view: ViewRow;
-  /** True if the four verb buttons are shown. They already offer the most common actions, so those are left out here. */
+  /** True if the four main action buttons are shown. They already offer the most common actions, so those are left out here. */
   hasVerbs: boolean;
 }) {
   const act = usePerformAction();

@@ -57,7 +57,10 @@ export interface Translations {
 /** The current language's translations; null while the language is English. */
 let catalogues: Translations | null = null;
 
-/** Formats a statement of the engine, or a chain of them, in the page's language. A plain string is returned unchanged. */
+/**
+ * Formats a message of the engine (an id with parameters), or a chain of them, in the page's language. A plain string is returned
+ * unchanged.
+ */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
   return withShortTs(
@@ -80,7 +83,7 @@ function withTypedQuoted(event: TraceEvent): TraceEvent {
   return quoted.length === 0 ? event : { ...event, ...Object.fromEntries(quoted) };
 }
 
-/** Returns the formatters for the engine's statements in the page's language. */
+/** Returns the formatters for the engine's messages in the page's language. */
 export function currentVocabulary(): MessageTexts {
   return vocabulary;
 }

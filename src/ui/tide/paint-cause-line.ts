@@ -78,7 +78,7 @@ function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
   return places.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
 }
 
-/** Returns the path from the resolved-ts view at `x` to a process on the stage; empty if the stage does not show the process. */
+/** Returns the path from the resolved-ts view at `x` to a process in the cluster's drawing; empty if the process is not drawn. */
 function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   const { layout, frame, changefeed } = context;
   const line = storeLine(context, (store) => store.process === process);

@@ -30,7 +30,7 @@ import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
-/** The most cause lines that are drawn. More would hide the stage, and mostly end at the same cause. */
+/** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
 export const CAUSE_LINES_MAX = 2;
 
 /** One column's resolved ts, drawn as a water level. `ageUs` is eased, so that the level rises instead of jumping. */
@@ -174,7 +174,7 @@ function paintCheckpoints(
     withOpacity(context, 0.4, () => horizontalLine(context, right, lag.x, ownY, { colour }));
 }
 
-/** Marks the worst checkpoint lag of the current episode, once the checkpoint has recovered from it. */
+/** Marks the worst checkpoint lag after the commands that are being narrated, once the checkpoint has recovered from it. */
 function paintWorstLag(
   context: PaintContext,
   box: Rect,

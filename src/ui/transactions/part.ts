@@ -1,4 +1,4 @@
-/** The entry point of the code that the stage loads lazily for a run with transactions. */
+/** The entry point of the drawing code that is loaded lazily for a run with transactions. */
 export { withTxnLayers } from './chart-layers.ts';
 export { paintLocksOnTide } from './paint-locks-on-tide.ts';
 export { txnSceneOf } from './scene.ts';

@@ -24,7 +24,10 @@ const LEGEND_PX = 20;
 
 type Props = RowProps & { readonly txns: TxnScene };
 
-/** Renders everything that the stage shows about transactions, except what is painted on the resolved-ts view (tide) and the chart. */
+/**
+ * Renders everything that the cluster's drawing shows about transactions, except what is painted on the resolved-ts view (tide) and the
+ * chart.
+ */
 export function TxnRows({ txns, ...rows }: RowProps) {
   if (txns === undefined || !rows.layout.hasPresent) return null;
   const props = { ...rows, txns };

@@ -138,7 +138,7 @@ function commitDraft({ store, controller }: Page, button: HTMLElement | null): v
   });
 }
 
-/** Focuses the flag of the first of these commands that has one beside `button`. A command that continues the run has no flag. */
+/** Focuses the timeline flag of the first of these commands that has one beside `button`. A command that continues the run has no flag. */
 function focusFlag(button: HTMLElement | null, ...commands: number[]): void {
   const flags = commands.map((command) =>
     button?.parentElement?.querySelector<HTMLElement>(`[data-command="${command}"]`),

@@ -83,7 +83,7 @@ export function layoutStripFlags(
   return placed;
 }
 
-/** A violation gets its label first, and a command that is still to come last. */
+/** Returns a timeline flag's priority for getting a label: a violation first, and a command that is still to come last. */
 function rankOf({ kind, pending }: Flag): number {
   if (kind === 'violation') return 1;
   return pending ? -1 : 0;

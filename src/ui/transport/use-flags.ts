@@ -12,7 +12,10 @@ import type { DraggedCommand, Flag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
-/** Returns a run's timeline flags, labelled with the stage's names. The run strip and the chart both use it, so they name a command alike. */
+/**
+ * Returns the flags that mark a run's commands and notable events, labelled with display names. The timeline and the chart both use it, so
+ * they name a command alike.
+ */
 export function useFlags(
   marks: readonly MarkRow[],
   commands: readonly ScenarioCommand[],

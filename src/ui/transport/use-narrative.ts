@@ -8,8 +8,8 @@ import type { NarrationInput, Narrative } from '../narration/narrate.ts';
 import { useFontLoads } from '../widgets/canvas-layer.tsx';
 
 /**
- * Returns the page's state for rendering text and DOM. The journal and the experiment change twenty times a second, so during playback they
- * are read only when the moment that React shows has changed.
+ * Returns the page's state for rendering text and DOM. Fields such as `journal` and `experiment` change twenty times a second, so during
+ * playback they are read only when the moment that React shows has changed.
  */
 export function useShownState(): UiState {
   const { store } = usePage();
@@ -51,11 +51,12 @@ export function useShownState(): UiState {
   return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);
 }
 
-/** Adds a placeholder episode for a click that the engine has not answered yet, so that the sentence can describe the click at once. */
+/** Adds a placeholder for a click that the engine has not answered yet, so that the narration can describe the click at once. */
 function withClick(state: UiState): NarrationInput {
   const { clicked, cursor, episode, scenario } = state;
   const at = Math.floor(cursor);
-  // A second click either joins the first click's sentence or replaces it. Only the real episodes show which, so add no placeholder.
+  // A second click either joins the first click's sentence or replaces it. That is known only once the engine has answered, so add no
+  // placeholder.
   if (
     clicked === null ||
     scenario === null ||
@@ -68,7 +69,8 @@ function withClick(state: UiState): NarrationInput {
 }
 
 export function useNarrative(state: UiState): Narrative {
-  // An episode begins in the animation frame in which the playhead reaches it, which may be later than the frame that React shows.
+  // The narration of a command begins in the animation frame in which the playhead reaches it, which may be later than the frame that React
+  // shows.
   return useMemo(() => {
     const told = narrate(withClick(state), state.frame, state.cursor);
     return { ...told, words: state.ownCaption ?? told.words };

@@ -8,7 +8,10 @@ import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { briefDuration } from '../strings/format.ts';
 import { tell, lazyStrings } from '../strings/index.ts';
 
-/** An obstacle or an error is named as the reason for a write's latency only if it took at least this share of the latency. */
+/**
+ * A fault or other obstacle, or the error of a retried attempt, is named as the reason for a write's latency only if it took at least this
+ * share of the latency.
+ */
 const TELLING_SHARE = 1 / 4;
 const WHOLE_SHARE = 0.95;
 

@@ -155,7 +155,7 @@ function typedAction(text: string): Result<Action, Problems> {
 }
 
 /**
- * Returns the frame that the form takes its choices from. It includes the action's message even after arrival, since the stage still draws
+ * Returns the frame that the form takes its choices from. It includes the action's message even after arrival, since the page still draws
  * that message.
  */
 function frameFor({ action }: FormRequest, state: UiState) {

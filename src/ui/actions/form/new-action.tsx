@@ -6,7 +6,7 @@ import { refusalsOf } from '../check-offers.ts';
 import { needsTestWrite } from '../take-verb.ts';
 import { ActionForm } from './action-form.tsx';
 
-/** Asks for the values of an action, and carries it out as a button of the stage would. */
+/** A form that asks for the values of a new action, and then applies the action to the run like a clicked action button. */
 export function NewAction({ question }: { question: FormRequest }) {
   const page = usePage();
   const { store, controller } = page;

@@ -25,7 +25,7 @@ const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
   'target-error': (process) => errorsOf(process).length > 0,
 };
 
-/** Returns the dropdown choices for a field of the action or fault `kind`, named as on the stage. Null for a free-text field. */
+/** Returns the dropdown choices for a field of the action or fault `kind`, with their display names. Null for a free-text field. */
 export function optionsOf(kind: string, field: Field, frame: Frame): readonly Option[] | null {
   const zones = (prefix: string) =>
     frame.azs.map(({ id }): Option => [prefix + id, zoneInSentence(frame, id)]);
@@ -73,7 +73,7 @@ function existing(name: string, frame: Frame): readonly Option[] | null {
     case 'region':
       return [[0, choiceWords('all')], ...regionsOf(frame)];
     case 'message':
-      // The messages of a batch share their number.
+      // The messages of a batch share the integer part of their id, so the batch is listed once.
       return [
         ...new Map(
           frame.flights.map(({ id, label, from, to }) => [

@@ -15,7 +15,7 @@ const write = (sourceTs: number) =>
   `store-1 raw.proposed key=a value=new region=1 ts=${ts(40)} sourceTs=${sourceTs}`;
 const SLOW = messageOf('raft.batch', 'store-2>store-1', 100, 600);
 
-/** `first` changes the first card. */
+/** Describes the explanation made from `trace`. `first` overrides fields of its first event card. */
 function told(trace: string, first: Partial<EventCard> = {}, more: Partial<Fork> = {}, both = bothWith()) {
   const cards = traceOf(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
   return describeFork(forkWith(cards, more), both);

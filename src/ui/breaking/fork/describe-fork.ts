@@ -25,12 +25,12 @@ import { shortTs } from '../../strings/format.ts';
 
 export interface DescribedCard extends EventCard {
   readonly lane: string;
-  /** The sentence that says what the process does wrong without the rule; '' on every card but the rule's step. */
+  /** The sentence that says what the process does wrong without the rule; '' except on the card of the step where the rule would act. */
   readonly lapse: string;
   readonly text: string;
 }
 
-/** At most this many needed commands are listed. Further ones are in a collapsed section. */
+/** At most this many of the commands that a failure needs are listed. Further ones are in a collapsed section. */
 const NAMED_MAX = 2;
 
 /** True for the answer to a client's request. Its card names the store that answered, which may not be the leader. */
@@ -69,7 +69,7 @@ export function describeFork(fork: Fork, both: BreakResult) {
     later,
     instead: fork.instead.map(tellCard),
     keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
-    /** The formatters for keys and timestamps, in which every transaction on a card already has its number. */
+    /** The formatters for keys, timestamps and transactions. Transactions keep the numbers (T1, T2) that the event cards gave them. */
     names,
   };
 }
@@ -77,13 +77,16 @@ export function describeFork(fork: Fork, both: BreakResult) {
 export const laneName = (who: string): string =>
   who === '' ? forkStrings().network : capitalized(named(who));
 
-/** Prepares text that was built with an explanation's `names` for display: servers get their names, and the marks are removed. */
+/**
+ * Prepares text that was built with an explanation's `names` for display: server ids become display names, and the markers around keys and
+ * values are removed.
+ */
 export const toDisplayText = (text: string): string => stripQuoteMarks(named(text));
 
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
-/** Describes the needed commands that no card shows. Client requests come last, since the cards show their outcome. */
+/** Describes the commands that the failure needs and no event card shows. Client requests come last, since the cards show their outcome. */
 function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
@@ -146,8 +149,8 @@ function notesOn(card: EventCard, { cards, arrows }: Fork): string[] {
 }
 
 /**
- * Describes the headline's violation, if the cards lead only to its first case; else null. A crash between the two is mentioned, since it
- * may be what made the loss permanent.
+ * Describes the violation in the headline, if the event cards lead only to an earlier or smaller case of it; else null. A crash between the
+ * two is mentioned, since it may be what made the loss permanent.
  */
 function laterIn(
   { damage, receipt, receiptAt, crashes }: BreakResult,

@@ -26,13 +26,13 @@ interface ForkProps {
 }
 
 /**
- * The explanation of a failure: cards on the lanes of their processes, and the endings with and without the rule. In a race the cards are
- * above the lanes, which have bars instead. Below the pictures of both runs the cards form a single row.
+ * The explanation of a failure: event cards on a lane for each process, and the outcomes with and without the rule. For a race the cards
+ * are above the lanes, which show states as bars. Below the pictures of both runs the cards form a single row.
  */
 export function ForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = forkStrings();
   const isWide = useWindowSize().w >= WIDE_PX;
-  // On a large screen a history grows with the text around it. It never shrinks, since its labels would be too small.
+  // On a large screen the diagram of the race grows with the text around it. It never shrinks, since its labels would be too small.
   const scale = Math.max(1, useDisplayMode().unit);
   const { told, race } = useMemo(() => {
     const all = describeFork(fork, both);

@@ -5,7 +5,7 @@ import type { BreakResult } from '../run-both.ts';
 
 const BUDGET_MS = 100;
 
-/** The finished searches, so that returning from a card repeats none. */
+/** Caches the explanations found, so that returning to the screen does not repeat the search. */
 const found = new WeakMap<BreakResult, Fork>();
 
 /**

@@ -108,7 +108,7 @@ function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   ];
 }
 
-/** Returns the dashed lines of the plan: a level at the planned count, and a mark at the least time that the plan takes. */
+/** Returns the dashed lines for a planned cluster change: a level at the planned count, and a mark at the least time that the change takes. */
 function planLayers({ goal, mark = null, top, end }: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   const dashed = { colour: colours.ink2, width: 1.2, dashes: [4, 4], data: { 'data-part': 'plan' } };
   const level: PlotLayer[] = goal === undefined ? [] : [{ is: 'level', value: goal, ...dashed }];

@@ -15,7 +15,10 @@ type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }
 
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
-/** The action buttons for an imported cluster, which replace the story view's four verbs. They act on the selected store and on its zone. */
+/**
+ * The action buttons for a cluster imported from real output, which replace the four default buttons. They act on the selected store and on
+ * its zone.
+ */
 export function ImportedActionButtons() {
   const page = usePage();
   const { controller } = page;

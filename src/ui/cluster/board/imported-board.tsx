@@ -3,7 +3,10 @@ import { ImportedCharts } from './imported-charts.tsx';
 import { StoreBars } from './store-bars.tsx';
 import './imported.css';
 
-/** The story view's stage for an imported cluster: a bar for each store, beside charts of the planned change and of unavailable Regions. */
+/**
+ * The main view of a cluster imported from real output: a bar for each store, beside charts of the planned change and of unavailable
+ * Regions.
+ */
 export function ImportedBoard() {
   return (
     <ActionsMenu>

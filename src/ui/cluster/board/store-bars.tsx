@@ -42,7 +42,7 @@ export function StoreBars() {
   let columns = 1;
   while (columns < most && heightOf(columns) > h) columns++;
   const holders = frame.regions.find(({ id }) => id === regionOf(selection))?.stores ?? [];
-  // As on the stage, the first click selects a store or zone, and a second click opens its menu of actions.
+  // As in the drawing of the cluster, the first click selects a store or zone, and a second click opens its menu of actions.
   const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
     const at = { bubbles: true, clientX: left + 40, clientY: bottom };

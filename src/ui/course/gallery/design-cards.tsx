@@ -94,7 +94,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
   );
 }
 
-/** The button that opens a path of the course, with the count of finished steps. It is yellow if the path has the next lesson. */
+/** The button that opens a series of lessons (a path), with the count of finished lessons. It is yellow if the series has the next lesson. */
 function Progress({ path, label }: { path: PathId; label: string }) {
   const steps = stepsOf(path);
   const [done, all] = [steps.filter(isFinished).length, steps.length];

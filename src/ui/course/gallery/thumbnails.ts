@@ -2,9 +2,9 @@ import type { Picture } from '../../subjects/picture.ts';
 
 /** Recorded facts of a story's run, which the gallery shows without computing the run. `tests/stories/thumbnails.test.ts` records them. */
 export interface StoryRecording {
-  /** How long the story takes to watch. */
+  /** How long the story takes to watch, in seconds. */
   readonly seconds: number;
-  /** `at` is the story's key moment, and `picture` shows the story's subject at that moment. */
+  /** `at` is the simulated time of the story's key moment, and `picture` is the story's thumbnail, taken at that moment. */
   readonly at: number;
   readonly picture: Picture;
 }

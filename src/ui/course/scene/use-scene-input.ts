@@ -6,8 +6,8 @@ import type { SceneInput } from './scene.ts';
 import { runToEndWithoutRule } from './without-rule.ts';
 
 /**
- * Returns the state that the scene draws: the open run at the playhead or, at a lesson stop that removes a rule, the end of the run without
- * that rule.
+ * Returns the state that the Basics picture draws: the open run at the time shown or, where the lesson pauses to turn a rule off, the end
+ * of the run without that rule.
  */
 export function useSceneInput(lesson: Lesson): SceneInput | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
@@ -18,8 +18,8 @@ export function useSceneInput(lesson: Lesson): SceneInput | null {
 }
 
 /**
- * Returns the end of the lesson's run without its rule, or null until ready. A spare engine computes it while the user reads the earlier
- * stops.
+ * Returns the end of the lesson's run with its rule off, or null until ready. A spare engine computes it while the user reads the lesson's
+ * earlier parts.
  */
 function useBrokenEnd(lesson: Lesson): SceneInput | null {
   const page = usePage();

@@ -17,7 +17,7 @@ import './write-scene.css';
 /** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
 const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
-/** The picture that replaces the stage in Basics: the client's writes, each store's role, disk and log, and the tally towards a majority. */
+/** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
 export function WriteScene({ lesson }: { lesson: Lesson }) {
   const moment = useSceneInput(lesson);
   if (moment === null) return null;

@@ -10,13 +10,13 @@ import type { EpisodeContext } from '../../narration/describe-episode.ts';
 import { followOwnWrite } from '../../narration/write-steps.ts';
 
 /**
- * Limits for drawing an action's messages. A finished flow with fewer arrows would mislead, and a flow with more arrows or lanes is
- * unreadable.
+ * Limits for the sequence diagram of an action's messages. A finished action with fewer arrows would mislead, and a diagram with more
+ * arrows or lanes is unreadable.
  */
 const ARROWS = { least: 3, most: 48 };
 const LANES_MAX = 10;
 
-/** The last command of an episode, with the title and the steps that the story's sentence gives it. */
+/** The last of the commands that are narrated together (an episode), with the title and the steps that the narration gives it. */
 export interface DescribedAction {
   readonly title: string;
   /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
@@ -26,8 +26,8 @@ export interface DescribedAction {
 }
 
 /**
- * True if the flow cannot pick out this action's messages: a transaction's look like the workload's, and a streaming cluster's name no
- * Region, span or key.
+ * True if this action's messages cannot be picked out from the others: a transaction's look like the workload's, and a streaming cluster's
+ * name no Region, span or key.
  */
 function isBeyondRule(action: Action): boolean {
   return (
@@ -36,8 +36,8 @@ function isBeyondRule(action: Action): boolean {
 }
 
 /**
- * Describes the episode's last command for the flow diagram. Returns null if the command can have no flow, for example if the sentence has
- * no steps for it.
+ * Describes the last command of a narrated group (an episode) for the sequence diagram. Returns null if the command can have no diagram,
+ * for example if the narration has no steps for it.
  */
 export function describeLastAction(
   episode: Episode,
@@ -60,7 +60,7 @@ export function describeLastAction(
   };
 }
 
-/** True if the flow has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
+/** True if an action's sequence diagram has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
 export function isWorthDrawing({ isFinished }: DescribedAction, flow: Flow | null): flow is Flow {
   if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
   return flow.arrows.length >= ARROWS.least || !isFinished;

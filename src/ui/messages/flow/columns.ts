@@ -7,7 +7,7 @@ import { briefDuration } from '../../strings/format.ts';
 import { labelOf, timerName, messageStrings } from '../labels.ts';
 import type { DescribedAction } from './action.ts';
 
-/** A pause longer than this between two events of a flow is drawn as a wait column. */
+/** A pause longer than this between two events of a sequence diagram is drawn as a wait column. */
 const WAIT_US = 20_000;
 /** Messages with the same label share a line if they are sent within this time. */
 const TOGETHER_US = 700;

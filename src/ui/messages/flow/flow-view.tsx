@@ -180,7 +180,10 @@ function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLEl
   );
 }
 
-/** Makes the dock tall enough for the flow's lanes, until the flow is closed. A height that the user drags to meanwhile is kept. */
+/**
+ * Makes the tool panel (dock) tall enough for the sequence diagram's lanes, until the diagram is closed. A height that the user drags to
+ * meanwhile is kept.
+ */
 function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, panePx: number): void {
   const { store } = usePage();
   const heights = useRef({ own: store.getState().dockPx, set: store.getState().dockPx });

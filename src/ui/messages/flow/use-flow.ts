@@ -15,7 +15,10 @@ import { isWorthDrawing, describeLastAction } from './action.ts';
 import type { DescribedAction } from './action.ts';
 
 const BUDGET_MS = 12;
-/** When the flow diagram runs its own experiment on a command, the experiment looks this far beyond the playhead. */
+/**
+ * When the sequence diagram itself asks the engine to run with and without a command (an experiment), the runs go this far beyond the time
+ * shown.
+ */
 const AHEAD_US = 400_000;
 
 /**
@@ -87,8 +90,8 @@ function experimentQuestion(
 }
 
 /**
- * Returns the episode that the story's sentence describes, with its experiment. A command that has a written caption has neither, so the
- * hook finds the episode and requests the experiment itself.
+ * Returns the group of commands that is being narrated (the episode), and the result of running with and without them (the experiment). For
+ * a command with a written caption the page's state has neither, so the hook finds and requests them itself.
  */
 function useEpisode({ original, scenario, commands, cursor, episode, experiment }: UiState) {
   const episodes = useMemo(
@@ -98,7 +101,7 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   const now = Math.floor(cursor);
   const scripted = episode === null ? episodeAt(episodes, now) : null;
   const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
-  // Actions on an imported cluster have no narrated steps, and so no flow.
+  // Actions on an imported cluster have no narrated steps, and so no sequence diagram.
   if (isImported(scenario)) return { episode: null, experiment: null, isAsking: false };
   if (scripted === null) return { episode, experiment, isAsking: false };
   return {

@@ -1,4 +1,4 @@
-/** English strings for the marks on the stage that show why the cluster waits. */
+/** English strings for the marks in the cluster's drawing that show why the cluster waits. */
 export const causes = {
   causes: {
     refused: 'refused',

@@ -3,7 +3,7 @@ import { versionWords } from '../../../model/words/clients.ts';
 import { english } from '../../../model/words/index.ts';
 
 /**
- * The English text of the engine's statements as the page shows it. Scripts rely on the wording of `english`, so the page's overrides are
+ * The English text of the engine's messages as the page shows it. Scripts rely on the wording of `english`, so the page's overrides are
  * here.
  */
 export const engineEn: typeof english = {

@@ -2,7 +2,7 @@ import { formatCount } from '../../../model/words/amounts.ts';
 
 const rows = (count: number) => `${formatCount(count)} ${count === 1 ? 'row' : 'rows'}`;
 
-/** English strings for the course's paths through the designs, and for the pictures of their mechanisms. */
+/** English strings for the series of lessons on each design, and for the pictures of the designs' mechanisms. */
 export const mechanisms = {
   paths: {
     title: 'How it works',

@@ -1,6 +1,6 @@
 const some = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 
-/** English labels for the pictures of stories' subjects. */
+/** English labels for the pictures that illustrate a story's topic, such as clocks, spans or sinks. */
 export const pictures = {
   pictures: {
     cluster: 'Stores and their replicas',

@@ -12,7 +12,10 @@ import type { LabelledHistory } from './labels.ts';
 const NEAR_US = 5_000;
 const NOWHERE = rect(0, 0, 0, 0);
 
-/** The connectors between a history's lanes: message arrows, and the shading of overlaps. A label that finds no free place is left out. */
+/**
+ * The connectors between the lanes of a race diagram: message arrows, and shading where two states overlap. A label that finds no free
+ * place is left out.
+ */
 export interface Connectors {
   readonly flights: readonly {
     readonly from: Point;

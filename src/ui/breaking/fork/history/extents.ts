@@ -3,9 +3,9 @@ import { LANE_NAMES_PX } from '../../../lanes/drawing.ts';
 import type { LabelledHistory, LabelledMark } from './labels.ts';
 import { timeColumns } from './time-columns.ts';
 
-/** The width reserved for bars that began before the first step. */
+/** The width at the left of a race diagram that is reserved for bars that began before the first step. */
 export const LEAD_IN_PX = 64;
-/** The distance from a column's left edge to its step. */
+/** The distance from a column's left edge to the dot of that column's event, in pixels. */
 const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
@@ -22,7 +22,7 @@ export interface Extent {
 
 export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
 
-/** Computes the horizontal positions of a history's steps, bars and marks. */
+/** Computes the horizontal positions of a race diagram's steps, bars and marks. */
 export function extentsOf(told: LabelledHistory, width: number) {
   const columnPx = (width - LANE_NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
   const steps = told.moments.map((_, i) => LANE_NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);

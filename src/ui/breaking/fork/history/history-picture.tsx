@@ -11,7 +11,10 @@ import type { LabelledHistory } from './labels.ts';
 /** The minimum height of a lane, which lets the picture be measured before it is laid out. */
 const LANE_PX = 32;
 
-/** Draws a history: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps appear. */
+/**
+ * Draws the diagram of a race: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps
+ * appear.
+ */
 export function HistoryPicture({
   told,
   shown,

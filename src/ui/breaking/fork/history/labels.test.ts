@@ -5,7 +5,7 @@ import { bothWith, forkWith } from '../../testing.ts';
 import { describeFork } from '../describe-fork.ts';
 import { labelHistory } from './labels.ts';
 
-/** The violation is at 1000 ms. */
+/** Labels a race diagram made from `trace`, with the violation at 1000 ms. */
 function told(trace: string, more: Partial<RaceHistory> = {}) {
   const fork = forkWith(traceOf(trace).cards);
   const history = { lanes: [], bars: [], flights: [], overlaps: [], differences: [], key: 'a', ...more };

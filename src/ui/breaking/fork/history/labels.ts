@@ -80,14 +80,14 @@ export interface LabelledHistory {
   readonly marks: readonly LabelledMark[];
   readonly flights: readonly (HistoryMessage & { readonly label: string })[];
   readonly overlaps: readonly (Overlap & { readonly label: string })[];
-  /** The marks that show what differs with the rule on. */
+  /** The marks that show what happens differently in the run with the rule on. */
   readonly saved: readonly LabelledMark[];
 }
 
 /** If the violation is reported this soon after the last card, that card is drawn as the violation. */
 const AT_ONCE_US = 100_000;
 
-/** Returns a history with all its labels in the page's language, ready for layout. */
+/** Returns the diagram of a race with all its labels in the page's language, ready for layout. */
 export function labelHistory(fork: Fork, history: RaceHistory, names: ForkFormatters): LabelledHistory {
   const { cards, origin } = fork;
   const markOf = (event: MarkEvent | undefined) => {

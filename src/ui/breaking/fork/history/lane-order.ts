@@ -2,7 +2,7 @@ import type { LabelledHistory } from './labels.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 
-/** Orders a history's lanes from clients to targets, unless another order makes the arrows and overlaps shorter. */
+/** Orders a race diagram's lanes from clients to replication targets, unless another order makes the arrows and overlaps shorter. */
 export function orderedLanes({
   lanes,
   flights,

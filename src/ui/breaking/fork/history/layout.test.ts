@@ -176,7 +176,7 @@ describe('an overlap', () => {
 
   test('has its label in the gap between the lanes, at the first place that no arrow crosses', () => {
     const w = labelWidth('two leaders');
-    /** Each time gives an arrow straight down. The shade is 200 px wide. */
+    /** Returns the x offset of an overlap's label in its shading, 200 px wide, when a vertical arrow is drawn at each of `times`. */
     const placed = (...times: number[]) => {
       const flights = times.map((time) => flight('store-1>store-2', time, time));
       const { overlaps, gaps } = laidOut({ bars: RIVALS, overlaps: overlapUntil(300), flights });

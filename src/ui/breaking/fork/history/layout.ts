@@ -6,7 +6,7 @@ import type { Connectors } from './connectors.ts';
 
 export type HistoryLayout = Rows & Connectors;
 
-/** Lays out a history so that no label covers another. */
+/** Lays out the diagram of a race so that no label covers another. */
 export function layoutHistory(told: LabelledHistory, width: number, room: number): HistoryLayout {
   const rows = rowsOf(told, width, room);
   return { ...rows, ...connectorsOf(told, rows, width) };

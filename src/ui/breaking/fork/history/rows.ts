@@ -13,7 +13,7 @@ const LANE_GAP_PX = 4;
 const LANE_PADDING_PX = 5;
 const WORDS_PX = 10;
 
-/** The laid-out lanes of a history, with its bars and marks. */
+/** The laid-out lanes of a race diagram, with its bars and marks. */
 export interface Rows {
   readonly height: number;
   readonly xOf: TimeToX;

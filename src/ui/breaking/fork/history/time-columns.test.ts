@@ -4,7 +4,7 @@ import { barOf, historyWith } from '../../testing.ts';
 import type { LabelledHistory } from './labels.ts';
 import { timeColumns } from './time-columns.ts';
 
-/** The three steps are at 100, 200 and 300 px, as they are at 100, 200 and 300 ms. */
+/** Returns a time axis on which the steps at 100, 200 and 300 ms are at 100, 200 and 300 px. */
 function axis(more: Partial<LabelledHistory> = {}) {
   const xOf = timeColumns(historyWith(more), 50, [100, 200, 300], 400);
   return (time: number, lane?: string) => xOf(ms(time), lane);

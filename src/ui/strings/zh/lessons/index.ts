@@ -15,8 +15,8 @@ import { ticdcReplay } from './ticdc-replay.ts';
 import { undo } from './undo.ts';
 
 /**
- * A lesson's Chinese texts, by the id of each stop: its caption, then its switches' labels or its button's label. An answer has the key
- * `<id>/<kind>`.
+ * A lesson's Chinese texts, by the id of each point at which it pauses: the caption, then the switches' labels or the button's label. An
+ * answer has the key `<id>/<kind>`.
  */
 type Translated = Readonly<Record<string, readonly string[]>>;
 

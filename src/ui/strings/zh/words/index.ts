@@ -25,7 +25,7 @@ import { writesZh } from './violations/writes.ts';
 import { workloadsZh } from './workloads.ts';
 import { streamingZh } from './streaming.ts';
 
-/** Chinese text for every statement of the engine. */
+/** Chinese text for every message of the engine. */
 export const engineZh: WordsFor<Sentences> = {
   ...heldZh,
   ...causesZh,
