@@ -202,7 +202,7 @@ describe('the list of checks', () => {
       .inQueue('cf-2', 'a@100 a@120 b@122 t1_r0@124')
       .checkpoint(130, 'cf-2')
       .drained();
-    // This trace has no bytes; see src/engine/incidents/target-contents.test.ts.
+    // Leave out `target-contents`, since this trace has no encoded sink output; see src/engine/incidents/target-contents.test.ts.
     const checks = createChecks().filter(({ id }) => id !== 'target-contents');
     const found: string[] = [];
     for (const record of trace.records) {
@@ -224,11 +224,11 @@ describe('the list of checks', () => {
       'watermark-order',
       'store-id',
       'no-loop',
-      // These checks are tested in txn/pessimistic-checks.test.ts.
+      // The following checks are tested in txn/pessimistic-checks.test.ts.
       'lock-exclusive',
       'deadlock-ends',
       'old-value',
-      // This trace does not demand a recovery either; see tests/hunt/hangs.test.ts.
+      // These checks judge nothing, because this trace has no `expectRecovery` action; see tests/hunt/hangs.test.ts.
       'not-drained',
       'replicas-differ',
     ];

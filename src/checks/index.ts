@@ -24,7 +24,7 @@ export type {
 
 export { COMMON_CHECKS, safeTsSound, SCHEMA_CHECKS, STREAM_CHECKS, TXN_CHECKS };
 
-/** Every check there is. */
+/** The list of all correctness checks. */
 export const CHECKS: readonly CheckSpec[] = [
   ...COMMON_CHECKS,
   ...SCHEMA_CHECKS,

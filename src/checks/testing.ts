@@ -11,7 +11,7 @@ import type { Check, CheckSpec, Violation } from './check.ts';
 /** Optional fields that override the defaults of a proposed write. */
 type Details = Omit<Partial<EventOf<'raw.proposed'>>, 'ts'>;
 
-/** Builds a trace by hand, for tests of the checks. Each event is a queue item of its own, except inside `runToCompletion`. */
+/** Builds a trace by hand, for tests of the checks. Each event is a simulation step of its own, except inside `atOnce`. */
 export class TraceBuilder {
   readonly records: TraceRecord[] = [];
   private item = 0;
@@ -19,7 +19,7 @@ export class TraceBuilder {
   private nextRequest = 1_000_000;
   private readonly nextIndex = new Map<number, number>();
 
-  /** Adds a record, 1 ms after the previous one unless both belong to the same queue item. */
+  /** Adds a trace record, 1 ms after the previous one unless both belong to the same simulation step. */
   add(event: TraceEvent, by = ''): this {
     if (!this.together) this.item++;
     const record = {
@@ -34,7 +34,7 @@ export class TraceBuilder {
     return this;
   }
 
-  /** Everything added by `build` happens in one queue item. */
+  /** Puts all trace events that `build` adds into one simulation step. */
   atOnce(build: (trace: this) => void): this {
     this.item++;
     this.together = true;
@@ -43,7 +43,7 @@ export class TraceBuilder {
     return this;
   }
 
-  /* ---- shorthands ------------------------------------------------------------------------------------- */
+  /* ---- Shorthands that add common trace events ---- */
 
   leader(region: number, store: number, term: number): this {
     const peer = region * 10 + store;
@@ -62,7 +62,7 @@ export class TraceBuilder {
     });
   }
 
-  /** `entries` are `term:digest` pairs, e.g. `'5:1 5:2'`. */
+  /** Adds the event in which a peer appends log entries. `entries` are `term:digest` pairs, such as `'5:1 5:2'`. */
   appended(region: number, store: number, from: number, entries: string): this {
     return this.add({ kind: 'raft.appended', region, store, from, kinds: [], ...split(entries) });
   }
@@ -261,7 +261,7 @@ export class TraceBuilder {
     return this.add({ kind: 'ts.flush-failed', store, reason: ['tso.no-answer'] }, `store-${store}`);
   }
 
-  /** Adds the event in which a store of the timestamp generation `hlc` becomes leader with its clock at `clock`. */
+  /** Adds the event in which a store with a hybrid logical clock becomes leader, with that clock at `clock`. */
   led(region: number, store: number, term: number, clock: number): this {
     return this.add({ kind: 'ts.led', store, region, term, maxTs: 0 as Ts, clock: clock as Ts });
   }
@@ -430,8 +430,8 @@ export interface CheckResult {
 }
 
 /**
- * Runs a check over the trace and one more record, which ends the last queue item. Also clones the check along the way, and throws unless
- * both clone and original reach the same result as the straight run.
+ * Runs a check over the trace and one more record, which ends the last simulation step. Also clones the check along the way, and throws
+ * unless both clone and original reach the same result as the straight run.
  */
 export function runCheck(
   spec: CheckSpec,

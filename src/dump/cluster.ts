@@ -18,7 +18,7 @@ import { importedSettingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
 
-/** A real cluster, as merged from all pasted texts. */
+/** A real TiKV cluster, as merged from all the tool outputs and logs that the user pasted. */
 export type ImportedCluster = ReturnType<typeof importCluster>;
 
 /** Store labels that commonly name a zone or a similar location, in order of preference. */
@@ -89,7 +89,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
     replicationMode,
     storeLimits: storeLimitsOf(readings, stores, config),
     kinds: new Set(all((each) => each.kinds)),
-    /** The time of the newest heartbeat or log line, which all facts treat as "now". */
+    /** The time of the newest store heartbeat or log line in the pasted texts, which the analysis treats as "now". */
     nowMs: maxBy(times, (ms) => ms ?? 0) ?? null,
     /** The newest time of any kind in the texts: a lower bound on the current time, even if no text says when it was taken. */
     latestMs: maxBy([...times, ...stamps], (ms) => ms ?? 0) ?? null,

@@ -211,8 +211,8 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ['prose', 'why is it slow?', 'nothing recognised'],
 ];
 
-// Real operators' texts are not part of the project. Model-labelled phrases that the answers to them must contain are, keyed by the SHA-256
-// of the text.
+// Real operators' outputs are not part of the project. This map holds only model-labelled phrases that the answer to each output must
+// contain, keyed by the output's SHA-256.
 const known: Readonly<Record<string, string[]>> = realAnswers;
 const folder = process.env['OPERATOR_SAMPLES'];
 if (folder !== undefined)

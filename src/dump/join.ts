@@ -78,8 +78,8 @@ const LAYOUT_DEFAULTS = [
 ] as const;
 
 /**
- * Returns the pasted readings with two more around them: the first holds what any pasted text overrides, and the last holds what was merged
- * from several texts.
+ * Returns the parsed texts with two synthetic ones around them: the first holds what any pasted text overrides, and the last holds what was
+ * merged from several texts.
  */
 export function joinReadings(pasted: readonly Reading[]) {
   const [first, last] = [emptyReading(''), emptyReading('')];
@@ -127,7 +127,7 @@ export function joinReadings(pasted: readonly Reading[]) {
   return { readings: [first, ...pasted, last], members, details, isInvented };
 }
 
-/** Whether a text refers to stores by id, so that numbers given out here could collide. */
+/** True if a pasted text refers to stores by id, so that made-up store ids could collide with real ones. */
 function namesStores(pasted: readonly Reading[]): boolean {
   return pasted.some(
     ({ kinds, evicted, granted }) =>
@@ -135,7 +135,7 @@ function namesStores(pasted: readonly Reading[]): boolean {
   );
 }
 
-/** A server takes the id of the listed store at its address. The others get new ids if that is safe, and are unmatched otherwise. */
+/** Gives each server the id of the listed store at its address. The other servers get new ids if that is safe, and are unmatched otherwise. */
 function matchServers(servers: readonly Server[], listed: readonly Store[], mayNumber: boolean) {
   const matched: Store[] = [];
   const others: Server[] = [];

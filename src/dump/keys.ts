@@ -38,7 +38,7 @@ export interface TableKey {
   /** The API V2 keyspace, in hexadecimal; '' if the key has none. */
   readonly keyspace: string;
   readonly table: number;
-  /** What follows the table's id: `_r` and a row, or `_i` and an index. */
+  /** The part of a TiDB key after the table id, in hexadecimal: `_r` and a row, or `_i` and an index. */
   readonly rest: string;
   /** The row id; null unless the key has an integer row id of a safe size. */
   readonly row: number | null;

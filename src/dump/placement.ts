@@ -64,7 +64,7 @@ export function rulesOf(readings: readonly Reading[], settings: ImportedSettings
      */
     rules,
     ruleGroups,
-    /** The rules in force, by range. */
+    /** The placement rules in force, by key range. */
     ruleList: buildRuleList(rules, ruleGroups),
     /** True if all placement rules were pasted. */
     hasRules,

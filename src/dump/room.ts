@@ -6,7 +6,7 @@ import { labelledStore } from './fit.ts';
 import type { Store } from './read/reading.ts';
 import type { ImportedSettings } from './settings.ts';
 
-/** Decides which stores can take replicas. Facts and plans both use this file, so that they cannot disagree. */
+/** Decides which stores can take replicas. The diagnosis and the change planner both use this file, so that they cannot disagree. */
 
 const ENOUGH_MIB = 8 * 1_024;
 

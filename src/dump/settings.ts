@@ -82,14 +82,14 @@ export function settingThatBlocks(
   return settings.repairsOff.includes(REPAIR_SWITCHES[repair]) ? [REPAIR_SWITCHES[repair], 'false'] : null;
 }
 
-/** The value of `fewReplicas` from each PD version on, the newest version first. */
+/** By PD version, newest first: the replica count below which a store with 8 GiB free is not considered full. */
 const FEW_REPLICAS = [
   { major: 7, minor: 0, replicas: 100 },
   { major: 6, minor: 2, replicas: 50 },
   { major: 5, minor: 0, replicas: 30 },
 ];
 
-/** The defaults that changed between versions. An unknown version counts as a new one. */
+/** Returns the defaults of PD and TiKV that changed between versions. An unknown version counts as the newest. */
 function defaultsOf(version: string) {
   const [, major = 99, minor = 0] = /(\d+)\.(\d+)/.exec(version)?.map(Number) ?? [];
   const from = (a: number, b: number): boolean => major > a || (major === a && minor >= b);

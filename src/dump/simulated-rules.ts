@@ -9,9 +9,9 @@ export function knowsIsolation({ config, hasRules }: ImportedCluster): boolean {
 }
 
 /**
- * Returns a function that gives a Region's rules for plans and simulations, which must guess where facts would stay silent. A Region that
- * spans a rule's boundary gets the rules of its first key, and replicas are spread over zones unless the texts say otherwise. Equal rules
- * are the same object.
+ * Returns a function that gives a Region's placement rules for plans and simulations, guessing them if the pasted texts do not say. A
+ * Region that spans a rule's boundary gets the rules of its first key, and replicas are spread over zones unless the texts say otherwise.
+ * Equal rules are the same object.
  */
 export function simulatedRules(imported: ImportedCluster): (region: Region) => readonly PlacementRule[] {
   const byShape = new Map<string, PlacementRule>();

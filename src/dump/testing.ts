@@ -8,7 +8,7 @@ import { readText } from './read/text.ts';
 import { english } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
-/** Invented texts in the formats of the real tools. For tests only. */
+/** Invented outputs in the formats of pd-ctl, cdc and the servers' logs. For tests only. */
 
 export const importedFrom = (...texts: string[]): ImportedCluster =>
   importCluster(texts.map((text) => readText('text', text)));
@@ -22,7 +22,7 @@ export function sentencesOf(imported: ImportedCluster): Sentence[] {
   ];
 }
 
-/** Returns all sentences about the texts in one English string, as the page shows them. */
+/** Returns all findings about the pasted texts as one English string. */
 export const findingsText = (...texts: string[]): string =>
   sentencesOf(importedFrom(...texts))
     .map((sentence) => formatStatement(sentence, english).replaceAll('`', ''))
@@ -118,7 +118,7 @@ Actor 9: \`totals\` [912.4s]
       LocalOutput (actor 8) [!!! 12.0s]
 `;
 
-/** The questions that operators ask most, each with a text that they would paste and the expected answer. */
+/** Typical questions of operators, each with a text that they would paste and the expected answer. */
 export const QUESTIONS: readonly (readonly [question: string, text: string, answer: string])[] = [
   [
     'who holds the checkpoint',

@@ -2,7 +2,7 @@ import { type ImportedCluster, isDead, replicasOf } from './cluster.ts';
 import { unique } from './lists.ts';
 import type { Region } from './read/reading.ts';
 
-/** Decides which replicas can vote. Facts and plans both use this file, so that they cannot disagree. */
+/** Decides which replicas can vote. The diagnosis and the change planner both use this file, so that they cannot disagree. */
 
 /**
  * The health of a replica. One that lags responds, but acknowledges no write until it has its snapshot (tikv: store/peer.rs,

@@ -2,16 +2,16 @@ import type { CoveragePointId } from '../model/coverage-points.ts';
 import { COVERAGE_POINT_IDS } from '../model/coverage-points.ts';
 import type { Counts, TrialResult } from './job.ts';
 
-/** The coverage of some trials, which shows how much a hunt that finds no failure is worth. */
+/** What the trials of a search for failures have exercised, which shows how much a search that finds nothing is worth. */
 export interface HuntCoverage {
   readonly runs: number;
-  /** The number of simulated events, which counts against the plan's budget. */
+  /** The number of simulated events, which counts against the search's budget. */
   readonly events: number;
   readonly deeds: Counts;
   readonly paths: Counts;
-  /** The number of runs that were judged to their end. */
+  /** The number of runs that ended with a verdict of the checks. */
   readonly judged: number;
-  /** How many runs reached each coverage point. */
+  /** How many runs reached each coverage point (a counter at a rare branch or a limit). */
   readonly marks: Counts;
 }
 
@@ -27,7 +27,7 @@ export const EMPTY_COVERAGE: HuntCoverage = {
 export function coverageOfTrial(played: TrialResult): HuntCoverage {
   return {
     runs: 1,
-    // A run without events still counts as one, so that every budget runs out.
+    // A run without events still counts as one event, so that every budget runs out.
     events: Math.max(1, played.events),
     deeds: played.actions,
     paths: played.paths,

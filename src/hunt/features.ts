@@ -4,7 +4,7 @@ import { hasReaders } from '../scenario/workloads/traits.ts';
 
 const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
   hlc: ({ config }) => config.causalTs.generation === 'hlc',
-  // An agent relays entries within its zone, so some zone must have two stores.
+  // In follower replication, an agent relays entries within its zone, so some zone must have two stores.
   relay: ({ config, cluster: { stores } }) =>
     config.replication.mode !== 'leader' && new Set(stores.map(({ az }) => az)).size < stores.length,
   readers: hasReaders,
@@ -13,7 +13,7 @@ const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
     cluster.changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
 };
 
-/** True if any of the rules can apply in the scenario. With no rules given, every scenario is worth a trial. */
+/** True if the scenario has the feature that at least one of these safety rules needs, or if no rules are given. */
 export function canApply(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
   return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
 }

@@ -11,11 +11,14 @@ import type { FuturesAtMoment, FailingRun, Futures, LaterCommands } from './stat
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
-/** Only this many commands, the last ones, get their own moments from which futures branch. */
+/** Alternative continuations of a failing run branch off around at most this many of its commands, the last ones. */
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
 
-/** Returns a scenario that replays `scenario` up to and including `at`, and continues with other random draws. `future` counts from 0. */
+/**
+ * Returns a scenario that replays `scenario` up to and including `at`, and continues with other random draws. `future` numbers that
+ * continuation, from 0.
+ */
 export function futureScenario(
   scenario: ScenarioDoc,
   at: SimTime,
@@ -45,8 +48,8 @@ export function mustRecover({ commands }: ScenarioDoc): boolean {
 }
 
 /**
- * Returns the commands that a future from `at` never drops. Without `expectRecovery`, no future could fail. Without the healing of the
- * faults begun by then, or the rest of a recovery that is under way, every future would.
+ * Returns the commands that an alternative continuation from `at` never drops. Without `expectRecovery`, no continuation could fail.
+ * Without the healing of the faults begun by then, or the rest of a recovery that is under way, every one would.
  */
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!mustRecover(scenario)) return [];
@@ -64,8 +67,8 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
 }
 
 /**
- * Returns the moments from which futures branch: the start, the failure, just before and just after each command that futures drop, and
- * then the middles of the widest gaps.
+ * Returns the times at which alternative continuations branch off a failing run: the start, the failure, just before and just after its
+ * last few commands, and then the middles of the widest gaps.
  */
 export function branchMomentsOf({ scenario, finding }: FailingRun): readonly SimTime[] {
   const { commands } = scenario;
@@ -91,7 +94,10 @@ function middleOf(from: SimTime, to: SimTime): SimTime | null {
   return middle > from && middle < to ? middle : null;
 }
 
-/** Runs the futures of a failing run, and reports the results as they arrive: first without the later commands, then with them. */
+/**
+ * Reruns a failing run with other random draws from several times on, and reports the results as they arrive: first without the later
+ * commands, then with them.
+ */
 export async function exploreFutures(
   run: FailingRun,
   judged: Pick<HuntJob, 'goal' | 'checks'>,

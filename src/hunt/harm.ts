@@ -11,7 +11,10 @@ import {
 } from './state.ts';
 import type { PlannedTrial, TrialPlanner } from './trials.ts';
 
-/** The budget of the search for harm, as a percentage of the plan's budget, or of the default budget if that is less. */
+/**
+ * The budget of the search for a violation that users can see, as a percentage of the hunt's budget, or of the default budget if that is
+ * less.
+ */
 const BUDGET_PERCENT = 25;
 
 /**
@@ -56,7 +59,7 @@ export async function huntHarm(
       last = round[i];
       left -= Math.max(1, played.events);
       const { finding: found, control, print } = played;
-      // A failed assertion, which has no `says`, is an internal invariant too, and does not count as harm.
+      // A failed assertion, which has no `says`, is an internal invariant too, and does not count as a violation that users can see.
       const isHarm =
         found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
       const find: FailingTrial | null = isHarm

@@ -3,10 +3,7 @@ import { REPAIR_ACTIONS, inverseAction } from '../scenario/actions/inverse.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 
-/**
- * True if a command is one of the nemesis's repairs. Deleting a store counts only if a command in `earlier` has destroyed that store's
- * disk.
- */
+/** True if a command repairs an injected fault. Deleting a store counts only if a command in `earlier` has destroyed that store's disk. */
 export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
   if (command.do === 'evictLeader') return command.state === 'off';
   if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;

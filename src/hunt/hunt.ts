@@ -13,9 +13,9 @@ import { TrialPlanner } from './trials.ts';
 import { addCoverage, EMPTY_COVERAGE, coverageOfTrial } from './coverage.ts';
 
 /**
- * Searches for a run that fails, shrinks it, and tries its futures. `onState` is called after every step, and the last state is also the
- * result. Fails with a one-line message if the plan names an unknown rule, or its cluster cannot be built. `isSpent` ends the search as the
- * budget does.
+ * Searches for a run that fails, shrinks it, and optionally reruns it with other random draws. `onState` is called after every step, and
+ * the last state is also the result. Fails with a one-line message if the plan names an unknown rule, or its cluster cannot be built.
+ * `isSpent` ends the search as the budget does.
  */
 export async function hunt(
   plan: HuntPlan,
@@ -56,7 +56,7 @@ export async function hunt(
     const smallest = await shrinkFailure(find, last, runner, (shrunk) => update({ shrunk }));
     const shrunk = await withNoticed(smallest, plan, runner);
     update({ shrunk });
-    // The scenario as given may do harm later on, in the part that shrinking to its first violation has cut off.
+    // The unchanged scenario may break a user-visible guarantee later on, in the part that shrinking to its first violation has cut off.
     const harmFrom = isUnchangedTrial(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
       await huntHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) => update({ phase: 'harm', harm }));
@@ -124,7 +124,7 @@ function afterTrial(state: HuntState, played: TrialResult, plan: HuntPlan): Part
 
 function outcomeOf({ finding, control, isJudged }: TrialResult): TrialSummary['outcome'] {
   if (finding === null) return isJudged ? 'clean' : 'not-at-rest';
-  // A varied script may well leave something broken, so a hang that also occurs with the rule on proves nothing.
+  // Randomly varied commands may well leave something broken, so a hang that also occurs with the safety rule on proves nothing.
   if (isHang(finding) && control !== null) return 'not-at-rest';
   return control === null ? 'failed' : 'unrelated';
 }

@@ -11,23 +11,23 @@ import type { TrialBranchPoint, CoverageHit, CoveragePointId } from '../model/co
 export interface HuntJob {
   readonly scenario: ScenarioDoc;
   readonly goal: RunCondition;
-  /** True if the nemesis adds its faults to the script. */
+  /** True if the nemesis (the random fault injector) adds faults to the scenario's commands. */
   readonly nemesis: boolean;
-  /** True if the nemesis must not change the load and the settings. */
+  /** True if the random fault injector must not change the scenario's load and settings. */
   readonly asGiven?: boolean;
-  /** The moment up to which the nemesis replays the script, before it continues with new faults. */
+  /** The point up to which the scenario's commands are replayed, before the fault injector continues with new faults. */
   readonly branch?: TrialBranchPoint | undefined;
-  /** The coverage points that few trials have reached, for the nemesis to strike at. */
+  /** The rare code branches (coverage points) that few trials have reached, at which the fault injector should strike. */
   readonly rare?: readonly CoveragePointId[];
-  /** Makes the nemesis hold its active faults for `us` longer, once it has issued `percent` of its commands. */
+  /** Makes the fault injector hold its active faults for `us` longer, once it has issued `percent` of its commands. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
   /** The ids of the checks that judge the run; all checks if absent. */
   readonly checks?: readonly string[] | undefined;
   /** If true, only those checks judge the run whose violation a client, or the reader of a target, can see. */
   readonly harmOnly?: boolean | undefined;
-  /** If true, the run does not stop at a failure but goes on to its end, and the answer has `noticed`. */
+  /** If true, the run does not stop at a failure but goes on to its end, and its result lists the user-visible violations in `noticed`. */
   readonly toEnd?: boolean;
-  /** The rules for the control run, with which a failing run is repeated; null for no control. */
+  /** The safety rules with which a failing run is repeated as a control; null for no control run. */
   readonly control: RuleSet | null;
 }
 
@@ -42,7 +42,7 @@ export function isHang({ check }: Finding): boolean {
 export interface Finding {
   /** The id of the violated check, or `goal` or `assertion`. */
   readonly check: string;
-  /** The violation; null where no check reported it. */
+  /** The violation's message; null if no check reported the failure. */
   readonly says: ViolationStatement | null;
   /** The description of the failure, in English. */
   readonly words: string;
@@ -59,10 +59,10 @@ export function commandKindOf(command: ScenarioCommand): string {
 }
 
 export interface TrialResult {
-  /** A scenario that replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
+  /** A scenario that replays the run without the fault injector. After a failure it has no further command, and ends 2 s later. */
   readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
-  /** How the control run failed; null if it was clean, or was not run. */
+  /** How the control run, with the safety rules switched back on, failed; null if it was clean, or was not run. */
   readonly control: Finding | null;
   /** The run's fingerprint digits, for the link to the failure. */
   readonly print: LinkFingerprint;

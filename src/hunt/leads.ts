@@ -21,9 +21,12 @@ interface Lead {
 }
 
 const SALTS = 1_000_000;
-/** How long before the coverage point a branch leaves its trial. Leaving a little earlier explores the neighbouring cases. */
+/**
+ * The choices for how long before a coverage point a new trial branches off the trial that reached it. Branching a little earlier explores
+ * the neighbouring cases.
+ */
 const BEFORE_MS = [0, 0, 0, 5, 50, 500] as const;
-/** The weight of a lead with one use, when the next lead is drawn. Weights fall with the square of the uses. */
+/** The weight of a coverage point that was used once, when the next one to branch from is drawn. Weights fall with the square of the uses. */
 const WEIGHT_MAX = 10_000;
 
 /** A coverage point is rare if fewer than one in this many trials has reached it. */
@@ -77,7 +80,10 @@ export class CoverageLeads {
   }
 }
 
-/** Returns a trial that replays `played` up to a moment. Of the later commands it keeps only the plot's ending, each step once. */
+/**
+ * Returns a trial that replays `played` up to a given time. Of the later commands it keeps only those of the final migration or recovery,
+ * each step once.
+ */
 export function branchOf(
   played: ScenarioDoc,
   { at, process, region }: Omit<TrialBranchPoint, 'salt'>,

@@ -41,7 +41,7 @@ type Steps<T> = Generator<readonly HuntJob[], T, void>;
 
 /**
  * Makes a failing run smaller for as long as the same check fails and the control run stays clean. The shrinker runs nothing itself, so
- * that a hunt can drive it with workers, a sweep on its own thread, and a fork from keyframes.
+ * that its caller can run the candidates on workers, on its own thread, or from saved snapshots.
  */
 export class Shrinker {
   best: ShrunkRun;
@@ -71,8 +71,8 @@ export class Shrinker {
   }
 
   /**
-   * Shrinks only the list of commands, as an explanation needs. Healings are dropped last: a fault without its healing lasts longer than it
-   * did in the run, and could stand in for a command that the run needs.
+   * Shrinks only the list of commands, as the explanation of a failure needs. Commands that heal a fault are dropped last: an unhealed
+   * fault lasts longer than it did in the run, and could stand in for a command that the run needs.
    */
   *dropCommands(): Steps<void> {
     yield* this.dropInBulk(causesOf);
@@ -90,7 +90,7 @@ export class Shrinker {
       this.best = { ...best, ...spent };
       return !this.isExhausted;
     }
-    // The answer lacks the commands that were not possible, and those that came after the failure.
+    // The resulting scenario lacks the commands that were not possible, and those that came after the failure.
     const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
     this.best = { scenario, finding, print, kept, ...spent };
     this.taken = index;
@@ -104,8 +104,8 @@ export class Shrinker {
 
   /** Adopts the first candidate that still fails, and returns its index; −1 if none does. */
   private *first(candidates: readonly Candidate[]): Steps<number> {
-    // Skip invalid candidates. One part of a scenario may need another, as a changefeed needs the workload that it waits for, and a reader
-    // its bank.
+    // Skip invalid candidates. One part of a scenario may need another, as a changefeed needs the workload that it waits for, and a read
+    // client the bank workload.
     const valid = candidates.filter(
       ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && validate(scenario) === null,
     );
@@ -170,8 +170,8 @@ export class Shrinker {
   }
 
   /**
-   * Tries to drop one unit of commands, or one healing, at a time. If the failure is a hang, healings are not dropped alone: the run would
-   * then fail for no interesting reason.
+   * Tries to drop one group of related commands, or one command that heals a fault, at a time. If the failure is a hang, healing commands
+   * are not dropped alone: the run would then fail for no interesting reason.
    */
   private *dropSingly(): Steps<void> {
     const parts = () => {
@@ -284,7 +284,7 @@ function causesOf(commands: readonly ScenarioCommand[]): Groups {
 }
 
 /**
- * Merges the units of commands that begin at the same time, such as the cut links of one partition. One such unit seldom matters without
+ * Merges the groups of commands that begin at the same time, such as the cut links of one partition. One such group seldom matters without
  * the others.
  */
 function incidentsOf(commands: readonly ScenarioCommand[], units: Groups): Groups {

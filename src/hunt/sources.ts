@@ -20,15 +20,15 @@ import { canApply } from './features.ts';
 export type TrialSource = { readonly share: number } & (
   | {
       /**
-       * How the scenario is used. `script`: its commands and load are varied. `nemesis`: the same, with the nemesis adding faults.
-       * `steady`: only the nemesis changes the run.
+       * How trials use the scenario. `script`: its commands and load are varied. `nemesis`: all or the first of its commands run, with
+       * random faults added. `steady`: it runs as given, with random faults added.
        */
       readonly use: 'script' | 'nemesis' | 'steady';
       readonly scenario: ScenarioDoc;
     }
-  /** Trials on the clusters of these stories, each under a light load and with one incident. */
+  /** Trials on the clusters of these example scenarios, each under a light load and with one random fault or operation, or both. */
   | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
-  /** Trials on random scenarios, drawn for each of these plots in turn. */
+  /** Trials on random scenarios, drawn from each of these outlines in turn. */
   | { readonly use: 'drawn'; readonly plots: readonly ScenarioPlot[] }
   /** Trials on small clusters in which operations on Regions overlap with faults. */
   | { readonly use: 'races' }
@@ -48,14 +48,20 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
 
 /** How a hunt with rules switched off divides its budget among the kinds of trial, in percent. */
 const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
-/** The percentage of the budget that a hunt with no rule off spends on races. The rest goes to random scenarios. */
+/**
+ * The percentage of the budget that a hunt with all safety rules on spends on racing Region operations against faults. The rest goes to
+ * random scenarios.
+ */
 const RACES_PERCENT = 20;
-/** The percentage of the budget for random scenarios, and of that for races, that goes to continuing earlier trials. */
+/** The percentage of the budget for random scenarios, and of that for races of Region operations, that goes to continuing earlier trials. */
 const LEADS_PERCENT = 30;
 
-/** The fewest commands with which a similar script counts as a copy. A shorter script may resemble another by chance. */
+/**
+ * The fewest commands that an example scenario must have for a similar one to count as its copy. Shorter lists may resemble each other by
+ * chance.
+ */
 const TELLING_COMMANDS = 3;
-/** A script with up to this many extra commands still counts as a copy. */
+/** A scenario with up to this many extra commands still counts as a copy of another. */
 const ADDED_MAX = 2;
 
 /**
@@ -112,8 +118,8 @@ function topicsOf(rule: RuleSpec): readonly GroupId[] {
 }
 
 /**
- * Returns a story's weight: 4 if it shows a rule whose first guarding check is that of one of `rules`, 2 if the rules share any guarding
- * check, else 1.
+ * Returns an example scenario's weight in a hunt: 4 if it shows a safety rule whose first guarding check is that of one of `rules`, 2 if
+ * the rules share any guarding check, else 1.
  */
 function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
   const shown = RULES.filter(({ story }) => story === id);
@@ -139,7 +145,10 @@ function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   return matched === kinds.length && scenario.commands.length <= kinds.length + ADDED_MAX;
 }
 
-/** The story that is known to fail without a hunt's one rule, and that {@link trialSourcesFor} leaves out; null if there is none. */
+/**
+ * Returns the example scenario that is known to fail without the one safety rule that a hunt switches off, and that {@link trialSourcesFor}
+ * leaves out; null if there is none.
+ */
 export function storyLeftOut({
   off,
   scenario,

@@ -17,7 +17,7 @@ export interface HuntPlan {
   readonly budget: number;
   /** The number of the first trial. */
   readonly from: number;
-  /** True to explore the failing run's futures after shrinking it. */
+  /** True to rerun the shrunk failing run with other random draws, to find from when the failure is inevitable. */
   readonly futures: boolean;
   /** True to search on for harm that users can see, if a rule is off and the failure found breaks only an internal invariant. */
   readonly harm: boolean;
@@ -38,8 +38,8 @@ export const DEFAULT_PLAN: HuntPlan = {
 };
 
 /**
- * True if a trial runs the plan's scenario unchanged, as trial 0 does. Another seed, or one more fault, could spoil the race by which that
- * scenario fails.
+ * True for trial 0 of a hunt in a given scenario, which runs that scenario unchanged. Another seed, or one more fault, could spoil the
+ * timing that makes it fail.
  */
 export function isUnchangedTrial({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
   return scenario !== null && trial === 0;
@@ -72,7 +72,7 @@ export interface FailingRun {
 export interface FailingTrial extends FailingRun {
   readonly trial: number;
   readonly base: string;
-  /** The result of the same commands with the rules on; `none` if the plan has no rule off. */
+  /** The result of the same commands with the safety rules switched back on; `none` if the hunt has no rule off. */
   readonly control: 'clean' | 'fails' | 'none';
 }
 
@@ -85,23 +85,29 @@ export interface ShrunkRun extends FailingRun {
   readonly events: number;
 }
 
-/** Whether the futures that branch from a moment keep or drop the commands after that moment. */
+/** Whether the alternative continuations that branch off a run at some time keep or drop its later commands. */
 export type LaterCommands = 'dropped' | 'kept';
 
-/** The results of the futures that branch from one moment. `futureScenario` gives the scenario of each future. */
+/**
+ * The results of the alternative continuations (futures) that branch off a failing run at one time. `futureScenario` gives the scenario of
+ * each.
+ */
 export interface FuturesAtMoment {
   readonly at: SimTime;
-  /** Whether each future fails. */
+  /** For each alternative continuation of the run, true if it fails. */
   readonly fails: readonly boolean[];
 }
 
 export interface Futures {
-  /** The results with later commands dropped, for the moments that are done, in time order. `kept` is the same with those commands kept. */
+  /**
+   * The results of the run's alternative continuations with later commands dropped, for the branch times done so far, in order. `kept` is
+   * the same with those commands kept.
+   */
   readonly dropped: readonly FuturesAtMoment[];
   readonly kept: readonly FuturesAtMoment[];
   /**
-   * The moment from which all futures fail, with later commands dropped. `command` is the one given at that moment, if any. Null until the
-   * moment is known, and if some future still escapes at the last moment.
+   * The time from which all tried continuations of the run fail, with later commands dropped. `command` is the one given at that time, if
+   * any. Null until the time is known, and if some continuation still passes at the last branch time.
    */
   readonly inevitable: { readonly at: SimTime; readonly command: ScenarioCommand | null } | null;
 }
@@ -125,7 +131,7 @@ export interface HuntState {
   readonly next: number;
   readonly tried: HuntCoverage;
   readonly find: FailingTrial | null;
-  /** For each check, the first failure whose control run failed too: a known hole of the real system, or a bug of Raftide. */
+  /** For each check, the first failure whose control run failed too: a known flaw of the real system, or a bug of Raftide. */
   readonly unrelated: readonly FailingTrial[];
   /** The smallest failing run so far. It is set as soon as `find` is. */
   readonly shrunk: ShrunkRun | null;

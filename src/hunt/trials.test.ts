@@ -46,7 +46,7 @@ test.each([
   ['reads-three-ways', ['setReads', 'removePeer']],
 ])('incidents in the cluster of %s are valid, and use what it has', (id, kinds) => {
   const trials = seeds.map((seed) => withOneIncident(story(id), Rng.fromSeed(seed)));
-  // An invalid trial would have been replaced by the story itself.
+  // No trial may have the example scenario's own commands, as it would if an invalid variation had been discarded.
   expect(trials.filter(({ commands }) => commands === story(id).commands)).toHaveLength(0);
   expect(trials.flatMap(({ commands }) => commands.map(commandKindOf))).toEqual(
     expect.arrayContaining(kinds),

@@ -25,7 +25,7 @@ import { canApply } from './features.ts';
 import type { ScenarioPlot } from './draw/plots.ts';
 import { pick } from './chance.ts';
 
-/** The longest that a story runs in a trial. Some stories allow two minutes, but have shown everything after a few seconds. */
+/** The longest that an example scenario runs in a trial. Some allow two minutes, but have shown everything after a few seconds. */
 const STORY_MAX_US = 20 * US_PER_S;
 const SEEDS = 1_000_000;
 const REDRAWS_MAX = 100;
@@ -65,8 +65,8 @@ export interface PlannedTrial {
 export class TrialPlanner {
   private readonly accounts: readonly Account[];
   /**
-   * The leads of random scenarios and of races are kept apart: among the many cheap races, every coverage point of a capture or a sink
-   * would count as rare.
+   * The earlier trials to branch from, kept apart for random scenarios and for races of Region operations: among the many cheap races,
+   * every coverage point of a capture or a sink would count as rare.
    */
   private readonly leads = { drawn: new CoverageLeads(), races: new CoverageLeads() };
 
@@ -87,7 +87,8 @@ export class TrialPlanner {
 
   next(trial: number): PlannedTrial {
     if (isUnchangedTrial(this.plan, trial)) return this.unchanged();
-    // The first round uses only stories on the rule's topic: they are small and often suffice, and a failure in one is easier to read.
+    // The first round uses only example scenarios on the disabled rule's topic: they are small and often suffice, and a failure in one is
+    // easier to read.
     const isOfStories =
       trial - this.plan.from < TRIALS_PER_ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
@@ -129,8 +130,8 @@ export class TrialPlanner {
 
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
     const { goal, scenario } = this.plan;
-    // A rule's `given` settings model a flaw that breaks more than the rule guards, so with those settings only the rule's own checks
-    // judge.
+    // Some safety rules matter only with settings (`given`) that break more than the rule guards, so with those settings only the rule's
+    // own checks judge.
     const remedies = this.rules.some(
       ({ given }) => given !== undefined && (scenario === null || hasSettings(scenario, given)),
     );
@@ -148,8 +149,8 @@ export class TrialPlanner {
   ): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
     const plain = scenario ?? this.prepared(this.varied(base, turn, rng));
-    // Strain the settings only if a rule is off. Without a control run, a real failure could not be distinguished from what the strain does
-    // by itself.
+    // Stress the settings only if a safety rule is off. Without a control run, a real failure could not be distinguished from what the
+    // stressed settings do by themselves.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
     const drawn = isStrained ? withStressedSettings(plain, rng) : plain;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
@@ -160,7 +161,7 @@ export class TrialPlanner {
       rare: this.leads.drawn.rare,
       // A user who gives a scenario and no rule is asking about that very cluster, so keep its load and settings.
       asGiven: scenario !== null && this.rules.length === 0,
-      // To reach a lag goal, hold the faults longer: the nemesis heals within seconds, and no lag would grow beyond that.
+      // To reach a lag goal, hold the faults longer: the fault injector heals them within seconds, and no lag would grow beyond that.
       hold:
         goal.on === 'lag'
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
@@ -169,7 +170,10 @@ export class TrialPlanner {
     return { job, plain: base.use === 'drawn' || base.use === 'races' ? FAST_TIMERS_CONFIG : plain.config };
   }
 
-  /** Returns the scenario for the next trial from a source. The first trial of a script differs from its story only in the seed. */
+  /**
+   * Returns the scenario for the next trial from a source. The first trial that varies an example scenario keeps its commands, and only
+   * caps its length.
+   */
   private varied(base: Exclude<TrialSource, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
     if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
     if (base.use === 'races') return drawRace(rng);
@@ -181,9 +185,9 @@ export class TrialPlanner {
     return turn === 0 ? shortened(scenario) : vary(shortened(scenario), others, rng);
   }
 
-  /** Draws a random scenario, and draws again with the next plot as long as the scenario lacks the feature that the rules need. */
+  /** Draws a random scenario, and draws again from the next outline as long as the scenario lacks the feature that the disabled rules need. */
   private drawn(plots: readonly ScenarioPlot[], turn: number, rng: Rng): ScenarioDoc {
-    // The first plot depends on the seed, since a short hunt does not use all plots equally often.
+    // The first outline of a random scenario depends on the seed, since a short hunt does not use all outlines equally often.
     const first = this.plan.seed + this.plan.from + turn;
     for (let again = 0; ; again++) {
       const plot = must(plots[(first + again) % plots.length], 'a plot');

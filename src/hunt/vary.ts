@@ -31,8 +31,8 @@ export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng:
 }
 
 /**
- * Returns the story's cluster under load, with one incident in place of its script. Liveness checks need this: they are silent while
- * several things are wrong, and the nemesis heals too soon for them.
+ * Returns the scenario's cluster under load, with one random incident in place of its commands. Liveness checks need this: they are silent
+ * while several things are wrong, and the fault injector heals too soon for them.
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = drawIncident(scenario, rng);
@@ -70,8 +70,8 @@ function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
 }
 
 /**
- * Prepares a story for the nemesis: all or the beginning of its script, with a load, and twice as long, since the nemesis acts only in the
- * first half of a run.
+ * Prepares a scenario for random fault injection: all or the first of its commands, with a load, and twice as long, since faults are
+ * injected only in the first half of a run.
  */
 export function forNemesis(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = scenario.commands.slice(
@@ -86,7 +86,7 @@ function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
   return validate(changed) === null ? changed : otherwise;
 }
 
-/** Draws a time shortly before or after a command of the script, since that is where a story is most sensitive. */
+/** Draws a time shortly before or after one of the scenario's commands, since that is where a scenario is most sensitive. */
 function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
   if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
   return pick(commands, rng).at + (rng.chance(1, 2) ? randomDurationUs(rng) : -randomDurationUs(rng));
@@ -100,7 +100,7 @@ function withCommands(scenario: ScenarioDoc, commands: readonly ScenarioCommand[
   };
 }
 
-/** Picks a random unit of the script: a fault with its healing, a crash with its restart, or a single command. */
+/** Picks a random group of a scenario's commands: a fault with its healing, a crash with its restart, or a single command. */
 function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   if (commands.length === 0) return [];
   const unit = pick(commandGroupsOf(commands), rng);
@@ -136,7 +136,7 @@ const drop: Change = (scenario, rng) => {
 
 const repeat: Change = (scenario, rng) => inserted(scenario, someUnit(scenario, rng), moment(scenario, rng));
 
-/** Inserts a part of another story's script, or all of it. */
+/** Inserts some or all commands of another example scenario. */
 const borrow: Change = (scenario, rng, others) => {
   const other = pick(others, rng);
   return inserted(scenario, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(scenario, rng));

@@ -26,7 +26,7 @@ export class AckedVersions {
   /** By request id: the value of each write whose outcome is not known yet. */
   private begun = new InFlightMap<number, string | null>();
 
-  /** The number of the last trace record observed. `news` has the versions which that record showed to have taken effect. */
+  /** The number of the last trace record observed. `news` has the key versions that this record revealed as applied. */
   private newest = -1;
   private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
 

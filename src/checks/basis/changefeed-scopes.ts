@@ -45,7 +45,7 @@ export class ChangefeedScopes {
   private overwritten = new Map<ChangefeedId, Ts>();
   /** The cluster that changefeeds read from: upstream, or the other cluster after a switchover. */
   source: ClusterName = 'upstream';
-  /** Incremented whenever a changefeed's scope changes. */
+  /** A counter that is incremented whenever a changefeed's key range or start ts changes. */
   version = 0;
   /** True if a changefeed was removed or has skipped changes: what it had copied stays downstream, and is no longer kept up to date. */
   leftovers = false;
@@ -58,7 +58,7 @@ export class ChangefeedScopes {
     return this.scopes.size;
   }
 
-  /** Returns the scopes of all changefeeds, in the order in which they first appeared. */
+  /** Returns the key range and start ts of every changefeed, in the order in which the changefeeds first appeared. */
   all(): Scope[] {
     return [...this.scopes.values()];
   }
@@ -67,7 +67,7 @@ export class ChangefeedScopes {
     return [...this.scopes];
   }
 
-  /** Updates the scopes from an event. Returns true if the event shows a changefeed for the first time. */
+  /** Updates the changefeeds' key ranges and start ts from an event. Returns true if the event shows a changefeed for the first time. */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
     if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
@@ -95,7 +95,8 @@ export class ChangefeedScopes {
   /** Returns true if this subscription is the first event that shows its changefeed. */
   private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
     if (this.removed.has(event.changefeed)) return false;
-    // Subscriptions of tools and jobs create no scope: an undo reads the downstream cluster, and need not replicate anything to it.
+    // Ignore subscriptions of tools and of the DDL job table. An undo, for example, reads the downstream cluster and need not replicate
+    // anything to it.
     if (event.capture.startsWith('tool-') || isJobChangefeed(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
@@ -123,7 +124,7 @@ export class ChangefeedScopes {
     return copy;
   }
 
-  /** Ends a changefeed's scope when its sink changes to something other than TiKV. */
+  /** Forgets a changefeed's key range and start ts when its sink changes to something other than TiKV. */
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     if (writesToTikv(sink)) {
       this.elsewhere.delete(changefeed);
@@ -134,7 +135,10 @@ export class ChangefeedScopes {
     if (this.scopes.has(changefeed)) this.end(changefeed);
   }
 
-  /** Ends all scopes at a switchover. Both clusters are equal at this moment, so no stale rows are left downstream. */
+  /**
+   * Forgets the key ranges of all changefeeds at a switchover. Both clusters are equal at this moment, so no stale rows are left
+   * downstream.
+   */
   private onReversed(): void {
     for (const changefeed of this.scopes.keys()) this.removed.add(changefeed);
     this.scopes.clear();

@@ -52,7 +52,7 @@ describe('chunks', () => {
 describe('rows of Regions', () => {
   const columnsOf = (rows: RegionStateTable) => ({
     counts: rows.byPeer<{ count: number }>('counts', (value) => ({ ...value })),
-    // The values are store ids on purpose: none may be mistaken for the cell that starts a peer's columns.
+    // The values are store ids on purpose: in a table row, no value may be mistaken for the store id that starts a peer's cells.
     others: rows.byPeer<number>('others'),
     visitors: rows.byRegion<number[]>('visitors', (value) => value.slice()),
   });

@@ -62,11 +62,11 @@ interface Batch {
  * Determines which proposals took effect: the first store applied their index with their term, and their epoch was still the Region's at
  * that index (a write behind a split or merge in the log is refused when it is applied). Each is reported once, in apply order.
  *
- * A batch of applied entries is judged when its item of the simulator's queue is over, because the epoch change of the same batch may come
+ * A batch of applied entries is judged only after the simulation step that applied it, because the epoch change of the same batch may come
  * before or after it in the trace.
  */
 export abstract class EffectiveProposals<P extends Entry> {
-  /** The number of the last trace record observed. `found` has the proposals which that record showed to have taken effect. */
+  /** The number of the last trace record observed. `found` has the proposals that this record revealed as having taken effect. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
   private readonly regions: RegionColumn<RegionWrites<P>>;
@@ -96,8 +96,8 @@ export abstract class EffectiveProposals<P extends Entry> {
   abstract clone(rows: RegionStateTable): EffectiveProposals<P>;
 
   /**
-   * Call with each trace record before examining it; `visit` gets the writes that took effect in finished queue items. Several checks may
-   * pass the same record: each gets the same writes, and the work is done once.
+   * Call with each trace record before examining it; `visit` gets the writes that took effect in finished simulation steps. Several checks
+   * may pass the same record: each gets the same writes, and the work is done once.
    */
   observe(record: TraceRecord, visit: (write: P, applied: FirstApply) => void): void {
     if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);

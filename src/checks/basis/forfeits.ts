@@ -30,8 +30,8 @@ export interface Forfeit {
 }
 
 /**
- * The checks whose guarantee an operator's choice forfeits, by the kind of choice and the prefix of its target. What those checks find
- * afterwards is reported as damage, not as a violation.
+ * The checks whose guarantee an operator's action gives up, by the kind of action and the prefix of the sink's target. What those checks
+ * find afterwards is reported as expected damage, and does not fail the run.
  */
 const FORFEITS: readonly { kind: Forfeit['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
@@ -91,7 +91,7 @@ interface Writer {
   readonly changefeed: ChangefeedId;
   readonly target: string;
   readonly suitsViews?: boolean;
-  /** The command that pointed the changefeed at this target; null if the document did. */
+  /** The command that pointed the changefeed at this sink target; null if the scenario defined the changefeed that way. */
   readonly cause: CausingCommand | null;
   /** The smallest key range that covers all subscriptions of the changefeed; null before the first. */
   readonly range: KeyRange | null;
@@ -105,7 +105,7 @@ export class Forfeits {
   all: readonly Forfeit[] = [];
   /** True if an unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
   isRecovering = false;
-  /** The newest command of each action, keyed both by the action alone and by the action with its first argument. */
+  /** The newest command of each action kind, keyed both by the kind alone and by the kind with its first argument. */
   private commands: ReadonlyMap<string, CausingCommand> = new Map();
   private lying: readonly {
     readonly id: string;
@@ -119,17 +119,17 @@ export class Forfeits {
   private former: readonly Writer[] = [];
   private failed: readonly StoreId[] = [];
   /**
-   * The command of the newest unsafe recovery. `lostHistory` is the first that lost entries, and `splitBrain` the first whose removed
-   * stores kept running.
+   * The command that started the newest unsafe recovery. `lostHistory` is the first such command that lost log entries, and `splitBrain`
+   * the first whose removed stores kept running.
    */
   private recovery: CausingCommand | null = null;
   private lostHistory: CausingCommand | null = null;
   private splitBrain: CausingCommand | null = null;
 
-  /** `planned` has the sink URIs of the document's changefeeds. */
+  /** `planned` has the sink URIs of the changefeeds that the scenario defines. */
   constructor(private readonly planned: readonly string[] = []) {}
 
-  /** Call with each record, before any check sees it. */
+  /** Tracks operator actions and faults that give up a guarantee. Call with each trace record, before any check sees it. */
   observe({ at, event }: TraceRecord, owed: ReplicatedTables): void {
     switch (event.kind) {
       case 'command.applied': {
@@ -196,7 +196,10 @@ export class Forfeits {
     return this.commands.get(subject === undefined ? action : `${action} ${subject}`) ?? null;
   }
 
-  /** Returns the operator's newest choice of this kind that concerns the target of `changefeed`, by default the downstream cluster. */
+  /**
+   * Returns the newest operator action of this kind that gave up a guarantee for the target of `changefeed`, by default the downstream
+   * cluster.
+   */
   newest(kind: Forfeit['kind'], changefeed?: ChangefeedId): Forfeit | null {
     const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;

@@ -14,7 +14,7 @@ export class KeyTally<Status> {
     { readonly keys: Set<number>; named: readonly string[] | null }
   >();
   private readonly touched = new Set<number>();
-  /** The `inputs` of the last `update`; null before the first. */
+  /** The cache key (`inputs`) passed to the last `update`; null before the first update. */
   private inputs: readonly unknown[] | null = null;
 
   constructor(private readonly table: KeyTable) {}
@@ -55,7 +55,7 @@ export class KeyTally<Status> {
     return this.groups.get(status)?.keys ?? [];
   }
 
-  /** Returns the keys with this status that a caveat lists as examples. */
+  /** Returns the first few keys with this status, in sorted order, for a warning to list as examples. */
   named(status: Status): readonly string[] {
     const group = this.groups.get(status);
     if (group === undefined) return [];

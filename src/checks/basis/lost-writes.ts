@@ -37,7 +37,7 @@ export class LostWrites {
   /** For each Region, the log entry of the split that created it. `splitting` is the split that was applied last. */
   private readonly births: RegionColumn<Position>;
   private splitting: Position | null = null;
-  /** The lost writes by `nameOf`, each with its key and the recovery that lost it. The map is replaced, never mutated. */
+  /** The acknowledged writes that unsafe recoveries lost, each with its key and the recovery's command. The map is replaced, never mutated. */
   private lost: ReadonlyMap<string, { readonly key: string; readonly cause: CausingCommand }> = new Map();
   private readonly reported = new Memo<readonly Caveat[]>();
 
@@ -46,7 +46,7 @@ export class LostWrites {
     this.births = basis.rows.byRegion('lost-writes births');
   }
 
-  /** Call with each record, before any check sees it. */
+  /** Tracks applied and acknowledged writes, and unsafe recoveries. Call with each trace record, before any check sees it. */
   observe(record: TraceRecord): void {
     this.basis.writes.observe(record, this.onWrite);
     this.basis.txns.observe(record, this.onTxnStep);
@@ -74,7 +74,7 @@ export class LostWrites {
     }
   }
 
-  /** Returns one caveat for each unsafe recovery that lost acknowledged writes. */
+  /** Returns one warning for each unsafe recovery that lost acknowledged writes. */
   caveats(): readonly Caveat[] {
     return this.reported.get([this.lost], () => this.caveatsOfLost());
   }

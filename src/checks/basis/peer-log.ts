@@ -91,7 +91,7 @@ export class PeerLogs {
     this.logs = rows.byPeer('logs', (log) => log.clone());
   }
 
-  /** The log of this peer; a fresh one when nothing is known of it. */
+  /** Returns the Raft log of the Region's peer on this store; an empty log if nothing is known of the peer. */
   of(region: number, store: number): PeerLog {
     return this.logs.get(region, store) ?? this.logs.set(region, store, new PeerLog());
   }

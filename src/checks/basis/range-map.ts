@@ -12,8 +12,8 @@ export class RangeMap<T> {
   }
 
   /**
-   * Sets `claim` on the parts of `[startKey, endKey)` that have no value, or for which `stronger(claim, held)` is true. An empty `endKey`
-   * is unbounded.
+   * Sets the value `claim` on the parts of the key range `[startKey, endKey)` that have no value, or for which `stronger(claim, held)` is
+   * true. An empty `endKey` is unbounded.
    */
   raise(startKey: string, endKey: string, claim: T, stronger: (claim: T, held: T) => boolean): void {
     if (endKey !== '' && endKey <= startKey) return;

@@ -38,7 +38,7 @@ export class ReplicatedTables {
   private scopes: ReadonlyMap<ChangefeedId, Scope>;
   private withNonTikvSink: readonly ChangefeedId[] = [];
 
-  /** `planned` has the changefeeds that the document defines. */
+  /** `planned` has the changefeeds that the scenario defines. */
   constructor(
     private readonly upstream: { readonly catalogue: Catalogue },
     planned: readonly (RangeAndFilter & { readonly id: ChangefeedId })[] = [],
@@ -51,7 +51,7 @@ export class ReplicatedTables {
     return [this.scopes, this.withNonTikvSink, this.upstream.catalogue];
   }
 
-  /** Call with each event, before any check sees it. */
+  /** Tracks the changefeeds' table filters and sinks. Call with each trace event, before any check sees it. */
   observe(event: TraceEvent): void {
     switch (event.kind) {
       case 'ddl.followed':
@@ -166,7 +166,7 @@ export class ReplicatedTables {
     );
   }
 
-  /** The name by which a row that is committed at `ts` is filtered. */
+  /** Returns the table name that a changefeed's filter sees for a row of this table committed at `ts`. */
   nameAt(id: number, ts: number): string {
     const { catalogue } = this.upstream;
     return (tableAt(catalogue, id, ts - 1) ?? lastDefinition(catalogue, id))?.name ?? '';

@@ -17,7 +17,10 @@ import { RegionStateTable } from './region-state-table.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
 import { TXN } from '../../model/settings/txn.ts';
 
-/** The default of `watchdogUs`: a lock-resolution lag of 20 s, an interval of 10 s and a tick of 2 s, plus 1 s for the messages. */
+/**
+ * The default time that a capture may take to resolve an expired lock: a lock-resolution lag of 20 s, an interval of 10 s and a tick of 2
+ * s, plus 1 s for the messages.
+ */
 const WATCHDOG_US = 33 * US_PER_S;
 
 /** A changefeed as the scenario document defines it. Its keys are user keys, not encoded keys. */
@@ -60,11 +63,11 @@ export class SharedCheckState {
   readonly owed: ReplicatedTables;
   /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
   readonly hasPoints: boolean;
-  /** The greatest staleness that the document gives a reader; null without readers. */
+  /** The greatest staleness of any read client in the scenario; null if there are no read clients. */
   stalenessUs: number | null = null;
   /** How long a deadlock between transactions may last. */
   deadlockUs = 2 * TXN.lockWaitUs.real;
-  /** True if stores cache at least as many timestamps as they do in the library's stories. */
+  /** True if the stores' timestamp caches are at least as large as in the built-in example scenarios. */
   hasUsualCache = true;
 
   constructor(

@@ -14,14 +14,14 @@ export interface TermRun {
  *     older: 6 … 39 of term 5, 40 of term 6      start 41, last 90, term 8      before 6: unknown
  */
 export class TermRuns {
-  /** Index of the last entry, 0 when nothing is known. */
+  /** The index of the log's last entry; 0 if no entry is known. */
   last = 0;
   /** The first index of the newest run of entries with one term. That run is kept apart because nearly every query is about it. */
   private start = 0;
   private term = 0;
   private older: readonly TermRun[] = EMPTY;
 
-  /** First index whose term is known, 0 when none is. */
+  /** The first log index whose term is known; 0 if none is. */
   get first(): number {
     return this.older[0]?.start ?? this.start;
   }
@@ -38,7 +38,7 @@ export class TermRuns {
     for (let i = 0; i < terms.length; i++) this.extend(from + i, terms[i] as number);
   }
 
-  /** Drops everything after `index`. */
+  /** Drops all log entries after `index`. */
   truncate(index: number): void {
     if (index < this.last) this.become(this.between(0, index));
   }

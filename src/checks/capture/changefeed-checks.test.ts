@@ -210,7 +210,7 @@ describe('downstream equality', () => {
   it('takes a delete for carried only when the time of the value is over', () => {
     const copied = (expireS: number, waits = 0) => {
       const history = changefeed().write('a', 10, '1', { expireS }).mirrored('a', 5, 10, null);
-      // These writes and their copies come at a thousand events a second.
+      // Pass the time with further writes and their downstream copies, at a thousand events a second.
       for (let i = 0; i < waits; i++) history.write('b', 11 + i, '1').mirrored('b', 6 + i, 11 + i, '1');
       return runCheck(downstreamEquality, history.drained()).words;
     };

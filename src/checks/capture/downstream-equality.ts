@@ -122,7 +122,10 @@ export class DownstreamEquality extends CheckBase {
   private carried = new NumberChunks();
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new NumberChunks();
-  /** How many keys have each status, over the whole key space. Usable as it is only if a changefeed replicates all keys. */
+  /**
+   * How many keys are equal, missing, stale or extra downstream, over the whole key space. Usable unfiltered only if a changefeed
+   * replicates all keys.
+   */
   private counts = new Counts();
   private firstUpstreamTs = Infinity;
   private recoveryWritten = false;
@@ -137,9 +140,12 @@ export class DownstreamEquality extends CheckBase {
   private hasExpiries = false;
   /** The earliest start ts of any changefeed so far. */
   private firstStartTs = Infinity;
-  /** The status of each key that is compared. Used instead of `counts` when some keys are out of scope or can expire. */
+  /**
+   * Whether each compared key is equal, missing, stale or extra downstream. Used instead of `counts` when some keys are not replicated or
+   * can expire.
+   */
   private readonly surveyed: KeyTally<Status>;
-  /** Keys that differ because changes were skipped. */
+  /** The keys that differ between the clusters because an operator made a changefeed skip changes. */
   private readonly leftBehind: KeyTally<true>;
   private readonly lacks = new Map<ChangefeedId, KeyTally<Lack>>();
   /** The keys that differ between the clusters, ordered by the second in which one of their values expires. */
@@ -307,7 +313,7 @@ export class DownstreamEquality extends CheckBase {
     for (const tally of this.lacks.values()) tally.touch(key);
   }
 
-  /** What the statuses in the key tallies depend on, besides the versions of each key, the checkpoints and the time. */
+  /** Returns the cache key of the per-key comparison: what it depends on besides the versions of each key, the checkpoints and the time. */
   private inputs(): readonly unknown[] {
     return [
       this.upstream,

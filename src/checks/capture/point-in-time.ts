@@ -246,7 +246,7 @@ class PointInTime extends CheckBase {
     report: ReportViolation,
   ): void {
     const found = this.changefeeds.find(({ id }) => id === changefeed);
-    // Nobody reads a table that was dropped or truncated by then.
+    // Compare only the keys that the changefeed replicates, and leave out tables that were dropped or truncated before `primaryTs`.
     const owed = keys.filter(
       (key) =>
         (found === undefined || changefeedCovers(found, key, primaryTs, this.owed)) &&

@@ -55,7 +55,7 @@ const INFO = {
  * take time.
  */
 const BOUND_US = 4_500_000;
-/** A stalled resolved ts is excused by a write in flight on its store, a lock in its Region, or silence of PD that lasts longer than this. */
+/** A stalled resolved ts is not reported if a write on its store, a lock in its Region, or silence from PD has lasted longer than this. */
 const RECENT_US = US_PER_S;
 
 interface Subscription {
@@ -64,7 +64,7 @@ interface Subscription {
   readonly requestId: number;
   /** When the subscription's scan ended or its resolved ts last rose; null during the scan. A capture measures a stall from this time. */
   readonly risen: SimTime | null;
-  /** Like `risen`, but also reset each time that the subscription is judged to have stalled. */
+  /** The start of the subscription's current stall: like `risen`, but also reset each time that a stall is judged. */
   readonly since: SimTime | null;
 }
 
@@ -92,13 +92,13 @@ class ResolvedTsProgress extends CheckBase {
   private orphans = new Map<string, SimTime>();
   private locks = new PrewriteLocks('upstream');
   /**
-   * The locks in the downstream cluster, which an undo subscribes to and in which a dead sink may have left some. They excuse their
-   * Region's stall, and are never reported.
+   * The locks in the downstream cluster, where a dead sink may have left some. They explain a stalled resolved ts when the undo tool
+   * subscribes there, and are never reported.
    */
   private downstreamLocks = new PrewriteLocks('recovery');
   private downstreamStores: readonly StoreId[] = [];
   private silent: CheckLeaderDelays;
-  /** Locks that were reported, by start ts and key. */
+  /** The expired locks that were already reported as holding back a resolved ts, by start ts and key. */
   private reported = new Set<string>();
   /** The newest key range of each Region. */
   private readonly ranges: RegionColumn<KeyRange & { readonly version: number }>;

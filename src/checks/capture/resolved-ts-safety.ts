@@ -139,7 +139,7 @@ class ResolvedTsSafety extends CheckBase {
     return copy;
   }
 
-  /* ---- writes ------------------------------------------------------------------------------------- */
+  /* ---- Checks of writes against published resolved timestamps ---- */
 
   private onEffective(write: WriteProposal, applied: FirstApply, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
@@ -200,7 +200,7 @@ class ResolvedTsSafety extends CheckBase {
     }
   }
 
-  /* ---- subscriptions ------------------------------------------------------------------------------ */
+  /* ---- Tracking and checks of CDC subscriptions ---- */
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>): void {
     const local = this.locals.get(event.store)?.get(event.region);

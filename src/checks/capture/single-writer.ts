@@ -15,14 +15,14 @@ const INFO = {
   kinds: ['sink.sent', 'span.table-state'],
 } as const satisfies CheckInfo;
 
-/** A write request of a capture. `turn` is the capture's number among the span's successive holders when it sent the request. */
+/** A sink's write request. `turn` numbers the assignment of the span under which the capture sent it. */
 interface Sent {
   readonly capture: CaptureId;
   readonly span: string;
   readonly turn: number;
 }
 
-/** The newest holder of a span that has had a write take effect, and when the first such write did. */
+/** The latest capture of a span that has had a write take effect, and when its first such write did. */
 interface Writer {
   readonly capture: CaptureId;
   readonly turn: number;
@@ -35,7 +35,7 @@ const KEPT_MAX = 20_000;
 class SingleWriter extends CheckBase {
   private readonly writes: EffectiveWrites;
   private sent = new Map<number, Sent>();
-  /** How many holders each span has had. `turns` has each capture's latest number among those holders. */
+  /** How many times each span was assigned to a capture. `turns` has the number of each capture's latest assignment. */
   private holders = new Map<string, number>();
   private turns = new Map<string, number>();
   private writers = new Map<string, Writer>();

@@ -17,7 +17,7 @@ const INFO = {
   kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
-/** Log entries `start … end`, all of `term`, that were committed during the term `committedTxnsIn`. */
+/** Log entries `start … end`, all of `term`, that were committed during the term `committedIn`. */
 interface Committed {
   readonly start: number;
   end: number;

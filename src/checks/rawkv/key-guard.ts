@@ -29,7 +29,7 @@ interface Stamped {
   readonly request: number;
   /** The write's log index; 0 before it is proposed. */
   index: number;
-  /** For a lock-free write, the simulator's queue item in which it got its timestamp and must also be proposed. Otherwise null. */
+  /** For a lock-free write, the simulation step in which it got its timestamp and must also be proposed. Otherwise null. */
   readonly item: number | null;
 }
 

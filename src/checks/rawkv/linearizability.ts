@@ -144,7 +144,7 @@ class Linearizability extends CheckBase {
     if (!isUndetermined(event.error)) return;
     for (const begun of [...this.begun.values()]) {
       const { key, operation, carrier } = begun;
-      // A compare-and-swap gets no such allowance: its answer says whether it swapped, however often it was sent.
+      // A retried compare-and-swap may not take effect twice: its answer says whether it swapped, however often it was sent.
       if (carrier !== event.request || operation.op === 'get' || operation.op === 'cas') continue;
       const ghost = begun.ghost ?? -++this.ghosts;
       this.begun.set(operation.id, { ...begun, ghost });

@@ -41,7 +41,7 @@ interface Possible {
   /** The ids of the open writes that have taken effect in this state, ascending. */
   readonly done: readonly number[];
   /**
-   * The values that each open read, and each compare-and-swap that has not taken effect, can have seen. In the order in which those
+   * The values that each open read, and each compare-and-swap that has not taken effect, can have seen, in the order in which those
    * operations began.
    */
   readonly readings: readonly Reading[];
@@ -158,7 +158,7 @@ export function resetToAnswer(
   return { open, states: [{ value, done: [], readings: [] }], givenUp: false };
 }
 
-/** The state in which this write has taken effect; null when it cannot have. */
+/** Returns the register's state with this write taken effect; null if the write cannot have taken effect in `state`. */
 function afterWrite(state: Possible, operation: RegisterOperation): Possible | null {
   if (state.done.includes(operation.id)) return forget(state, operation.id);
   const now = takeEffect(state, operation);

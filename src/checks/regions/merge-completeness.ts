@@ -28,7 +28,7 @@ const INFO = {
 
 /** A merge's source Region whose PrepareMerge some store has applied. */
 interface Prepared {
-  /** Index of the PrepareMerge. */
+  /** The log index of the source Region's PrepareMerge entry. */
   readonly index: number;
   /** The Region's epoch version since the PrepareMerge. A write with this version came after that entry. */
   readonly version: number;

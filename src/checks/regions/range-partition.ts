@@ -55,8 +55,8 @@ interface Touched {
 
 /**
  * Checks that Regions cover every key exactly once. A split or merge is one step of the simulation but several records (parent and
- * children, target and source), so the check waits for the end of the queue item in which something changed. Gaps count only once the
- * cluster serves (its first write, or its first change after bootstrap): until then its stores are still starting.
+ * children, target and source), so the check waits for the end of the step in which something changed. Gaps count only once the cluster
+ * serves (its first write, or its first change after bootstrap): until then its stores are still starting.
  */
 class RangePartition extends CheckBase {
   private regions = new Map<RegionId, Authority>();
@@ -65,7 +65,7 @@ class RangePartition extends CheckBase {
   private serving: Record<ClusterName, boolean> = { upstream: false, recovery: false };
   private changed: Record<ClusterName, boolean> = { upstream: false, recovery: false };
   private touched: Touched[] = [];
-  /** The last record with a change that is not checked yet; null if all changes are checked. */
+  /** The last trace record with a Region change that is not checked yet; null if all changes are checked. */
   private pending: TraceRecord | null = null;
   /** The gaps and overlaps that each cluster has at present, so that each is reported only once. */
   private standing: Record<ClusterName, ReadonlySet<string>> = { upstream: new Set(), recovery: new Set() };

@@ -34,7 +34,7 @@ class DdlOnce extends SchemaCheck {
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
     if (event.kind === 'sink.wrote')
       raiseHighWaterMark(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
-    // ADD INDEX is exempt: it is sent again after a change of owner or a broken connection, and nothing can prevent that.
+    // ADD INDEX may be queued twice: it is sent again after a change of owner or a broken connection, and nothing can prevent that.
     if (event.kind === 'ddl.queued' && this.jobOf(event.version)?.op !== 'addIndex') {
       const copies = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
       raiseHighWaterMark(changefeed, `queued ${event.version}`, copies);

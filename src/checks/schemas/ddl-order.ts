@@ -36,7 +36,7 @@ class DdlOrder extends SchemaCheck {
     if (event.kind !== 'sink.wrote') return;
     const { key, ts } = event;
     const table = tableOfKey(key);
-    // A row that is no newer than one written before may be a repeat by a former writer.
+    // Skip a row that is no newer than one already written to its table: the table's former capture may be repeating it.
     if (ts <= (changefeed.marks.get(`table ${table}`) ?? 0)) return;
     raiseHighWaterMark(changefeed, `table ${table}`, ts);
     for (const job of this.catalogue.jobs) {

@@ -10,7 +10,7 @@ import type { KeyTally } from '../basis/key-tally.ts';
 import { raiseHighWaterMark } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
-/** Finds what a target lacks because a table left its changefeed, or joined it late. That breaks no guarantee, and is reported as damage. */
+/** Finds what a target lacks because a table left its changefeed, or joined it late. That breaks no guarantee, and is reported as a warning. */
 
 /**
  * Counts an upstream write that the changefeed does not replicate because a schema change took its table out. Call with each upstream
@@ -29,8 +29,8 @@ export function countLostTableWrite(
 }
 
 /**
- * Returns a caveat for each schema change that took a table out of the changefeed. Leaving the key range is never intended, so it is always
- * reported; a rename out of the filter is reported once it has cost a change.
+ * Returns a warning for each schema change that took a table out of the changefeed. Leaving the key range is never intended, so it is
+ * always reported; a rename out of the filter is reported once it has cost a change.
  */
 export function lostTableCaveats(
   changefeed: WatchedChangefeed,
@@ -56,7 +56,7 @@ export function lostTableCaveats(
 }
 
 /**
- * Returns a caveat for each RENAME that the target ignored. A target keeps a table that left the filter, so a later RENAME to that name
+ * Returns a warning for each RENAME that the target ignored. A target keeps a table that left the filter, so a later RENAME to that name
  * fails with “table exists”, which a sink treats as success.
  */
 export function nameConflictCaveats(
@@ -84,7 +84,7 @@ export function nameConflictCaveats(
 }
 
 /**
- * Returns a caveat for the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
+ * Returns a warning about the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
  * negated for a delete.
  */
 export function lateTableCaveats(

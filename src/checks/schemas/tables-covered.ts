@@ -104,7 +104,7 @@ class TablesCovered extends SchemaCheck {
         continue;
       this.evaluations++;
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
-      // Report each table only once.
+      // Mark the table as fully replicated, so that it is reported only once.
       raiseHighWaterMark(changefeed, `${kind} ${id}`, Infinity);
       say([
         kind === 'sink.flushed' ? 'tables-covered.checkpoint' : 'tables-covered.redo',

@@ -16,7 +16,7 @@ export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[num
 
 /** The state and logic of a streaming check. It must be data that `copyOf` can copy. */
 interface Fold<K extends TraceKind> {
-  /** The upstream history, if the check needs it. It is given every write that takes effect. */
+  /** The history of upstream rows, if the check needs it. It is given every write that takes effect. */
   readonly upstream?: UpstreamRowHistory;
   observe(event: EventOf<K>, demand: CheckAssertion, at: number): void;
 }

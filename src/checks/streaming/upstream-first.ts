@@ -5,7 +5,7 @@ import type { CheckAssertion, EventOfKinds } from './stream-check.ts';
 class UpstreamFirst {
   private readonly views = new ViewCatalogue();
 
-  /** Relies on the trace listing upstream views first within one commit. */
+  /** Checks that a view commits no epoch before the views that it reads. Relies on the trace listing upstream views first within one commit. */
   observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, demand: CheckAssertion): void {
     this.views.observe(event);
     const view = this.views.get(event.stream, event.view);

@@ -20,7 +20,7 @@ export interface WatchedChangefeed {
   readonly tablesOnly: boolean;
   readonly scopes: ChangefeedScopes;
   checkpoint: Ts;
-  /** The number of the last upstream version that was either judged or added to `due`. */
+  /** The number of the last upstream version that was queued in `due` to be compared with the target. */
   seen: number;
   readonly due: Set<number>;
   /** How many changes that the changefeed must replicate are later than its checkpoint. */
@@ -28,7 +28,7 @@ export interface WatchedChangefeed {
   /** How many changes of raw keys in the changefeed's range were dropped because its format cannot carry them. */
   dropped: number;
   /**
-   * The findings caused by another changefeed to which the document gave the same target: their number and the first. Null if there are
+   * The mismatches caused by another changefeed to which the scenario gave the same target: their number and the first. Null if there are
    * none.
    */
   shared: { readonly count: number; readonly first: ViolationStatement } | null;
@@ -36,7 +36,7 @@ export interface WatchedChangefeed {
   readonly holders: Map<string, ProcessId>;
   /** The keys of rows that are older than the changefeed, and that nobody had copied into the target database. */
   readonly neverCopied: Set<string>;
-  /** The keys of `neverCopied` that a caveat lists, cached; null after that set has changed. */
+  /** The cached example keys that the warning about never-copied rows lists; null after `neverCopied` has changed. */
   neverCopiedNamed: readonly string[] | null;
   /** The keys that differed from upstream when they were last judged, or when their judgement was postponed. */
   readonly wrong: Set<number>;
@@ -59,7 +59,7 @@ export function mustReplicate(
   );
 }
 
-/** Returns a changefeed's caveats: what its target lacks by the user's choice, and what is not judged if the run ends now. */
+/** Returns a changefeed's warnings: what its target lacks by the user's choice, and what is not judged if the run ends now. */
 export function caveatsOf(
   changefeed: WatchedChangefeed,
   check: string,

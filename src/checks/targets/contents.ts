@@ -73,7 +73,7 @@ class TargetContents extends CheckBase {
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, TargetState>();
   private lyingDisks = new Map<ProcessId, Durable>();
-  /** By target, the caveat for what a removed changefeed left unfinished. Dropped when another changefeed writes there. */
+  /** By target, the warning about what a removed changefeed left unfinished. Dropped when another changefeed writes there. */
   private abandoned = new Map<string, Caveat>();
   private drained = false;
 
@@ -317,7 +317,7 @@ class TargetContents extends CheckBase {
     return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
   }
 
-  /** Judges the due versions that can be judged now, removes them from `due`, and returns the wrong ones. */
+  /** Compares the pending upstream versions with the target where that is possible now, removes them from `due`, and returns the mismatches. */
   private settleDue(changefeed: WatchedChangefeed, scope: Scope, finished: boolean): readonly Wrong[] {
     const { history } = this;
     const { checkpoint, due } = changefeed;

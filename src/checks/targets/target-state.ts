@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { WrongKeyCause } from '../../model/words/violations/targets.ts';
 import { ListChunks, NumberChunks } from '../basis/chunks.ts';
 
-/** The last write to something that is now missing or wrong in a target: its changefeed, and why it is suspect. */
+/** The last write to a row or file that is now missing or wrong in a changefeed's target: which changefeed wrote it, and why it is suspect. */
 export interface LastWrite {
   readonly changefeed: ChangefeedId;
   readonly culprit: WrongKeyCause;

@@ -25,7 +25,7 @@ const INFO = {
 class RegionMaxTs extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
-  /** By key: largest timestamp that took effect. */
+  /** By key: the largest timestamp of a write that took effect. */
   private newest = new NumberChunks();
   private known = 0;
   /** By Region and store: the Region's key range as that store knows it. */
@@ -35,8 +35,8 @@ class RegionMaxTs extends CheckBase {
   /** By Region: the leader with the highest term. An earlier leader that has not stepped down yet cannot commit a write. */
   private leaders = new Map<RegionId, { readonly store: StoreId; readonly term: number }>();
   /**
-   * The `ts.led` record of a new leader, which is checked when its queue item is over: only then is it known which writes took effect
-   * before it.
+   * The trace record of a new leader's clock. It is checked when its simulation step is over: only then is it known which writes took
+   * effect before it.
    */
   private waiting: TraceRecord | null = null;
 
@@ -97,8 +97,8 @@ class RegionMaxTs extends CheckBase {
   }
 
   /**
-   * Compares a new leader's clock with the newest write in its Region. Scanning all keys is affordable: elections are rare, and only
-   * generation `hlc` traces `ts.led`.
+   * Compares a new leader's clock with the newest write in its Region. Scanning all keys is affordable: elections are rare, and only stores
+   * with hybrid logical clocks trace `ts.led`.
    */
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: ReportViolation): void {
     const own = this.ranges.get(at(event.region, event.store));

@@ -141,7 +141,7 @@ function fault(
 ): ViolationStatement | null {
   const write = [region, key, ts, store, term] as const;
   if (!stamp.leads) return ['stamped-under-leadership.not-leader', ...write];
-  // When the same store leads in the next term, no other can have led in between.
+  // A timestamp from the previous term is allowed: if the same store leads in the next term, no other can have led in between.
   if (term > stamp.term + 1) return ['stamped-under-leadership.earlier-term', ...write, stamp.term];
   return stamp.synced ? null : ['stamped-under-leadership.not-synced', ...write];
 }

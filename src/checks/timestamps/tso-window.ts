@@ -22,7 +22,7 @@ interface Bound {
 }
 
 class TsoWindow extends CheckBase {
-  /** The newest saved bounds of each cluster, ascending by revision. Only those next to which a save may still be traced late are kept. */
+  /** The newest saved TSO window bounds of each cluster, ascending by etcd revision. Several are kept because a save may be traced late. */
   private bounds = new Map<ClusterName, readonly Bound[]>();
 
   constructor() {

@@ -48,7 +48,7 @@ type Commit = Pick<EventOf<'txn.commit-proposed'>, 'key' | 'ts' | 'region' | 've
 const COMMITS_MAX = 256;
 
 class SafeTsSound extends CheckBase {
-  /** The state of each replica, by store and Region. `claims` has the same keys. */
+  /** The state of each replica, by store and Region. `claims` has each replica's newest safe ts. */
   private replicas = new Map<string, Replica>();
   private claims = new Map<string, Claim>();
   /** The recent commits of each encoded key, in the order in which they took effect. */

@@ -32,11 +32,14 @@ interface Version {
 }
 
 /**
- * How many versions are kept per key; in a run with readers, also all that those can still ask for. A read older than all kept versions is
- * not checked.
+ * How many versions are kept per key; in a run with read clients, also all that those can still ask for. A read older than all kept
+ * versions is not checked.
  */
 const VERSIONS_MAX = 64;
-/** How long a read may wait before it is given up. This margin also covers a `setReads` with a somewhat greater staleness. */
+/**
+ * How long a read client's read may wait before it is given up. This margin also covers a `setReads` action with a somewhat greater
+ * staleness.
+ */
 const READ_LASTS_US = 20 * US_PER_S;
 
 interface Key {
@@ -52,8 +55,8 @@ interface Key {
 }
 
 /**
- * How many lockers are kept per key. A transaction that more have overtaken has lost its lock, and may then commit only if the key is
- * unchanged since its start ts.
+ * How many pessimistic lockers are remembered per key. A transaction that this many later ones have followed has lost its lock, and may
+ * then commit only if the key is unchanged since its start ts.
  */
 const LOCKERS_MAX = 8;
 
@@ -63,7 +66,7 @@ class SnapshotIsolation extends CheckBase {
   /** The history of each key, by cluster and key: after a recovery or a switchover, clients read the downstream cluster. */
   private keys = new Map<string, Key>();
 
-  /** How many keys that readers got were not checked, because the read was older than every kept version. */
+  /** How many keys returned to read clients were not checked, because the read was older than every kept version. */
   private skipped = 0;
 
   constructor(

@@ -114,7 +114,7 @@ class TxnAtomicity extends CheckBase {
   ): void {
     this.evaluations++;
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
-      // No key may be committed yet: with async commit the client is told the commit ts first.
+      // It is possible that no key is committed yet: with async commit the client learns the commit ts first.
       const [first] = before.committed;
       const says: ViolationStatement =
         first === undefined
@@ -187,7 +187,7 @@ class TxnAtomicity extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    // Skip readers: a reader writes nothing, and its timestamp is not its own, since a safe ts is often the start ts of a lock.
+    // Skip read-only clients: they write nothing, and their timestamp may be a writer's, since a safe ts is often the start ts of a lock.
     if (isReader(client)) return;
     const txn = this.txnOf(clusterOf(client), startTs);
     this.set({ ...txn, refused: client });

@@ -6,7 +6,10 @@ import { FIRST_PD_ROUND_US } from './config.ts';
 import type { RegionGroup } from './reduce.ts';
 import { hasMajority } from '../voting.ts';
 
-/** Returns the captions of an imported cluster's run. The captions relate the simulated Regions to the real ones, which have other ids. */
+/**
+ * Returns the captions shown during the simulation of an imported cluster. They relate the simulated Regions to the real ones, which have
+ * other ids.
+ */
 export function beatsOf(
   imported: ImportedCluster,
   groups: readonly RegionGroup[],

@@ -19,8 +19,8 @@ const HIBERNATE_FROM = 200;
 export const FIRST_PD_ROUND_US = US_PER_S;
 
 /**
- * Returns the imported settings with the fast timers of stories, for a run with `regions` Regions. If Regions were grouped, PD must not act
- * on their sizes and counts.
+ * Returns the imported cluster's settings with the simulator's fast timers, for a run with `regions` Regions. If Regions were grouped, PD
+ * must not act on their sizes and counts.
  */
 export function configOf(imported: ImportedCluster, regions: number): SystemConfig {
   const isReduced = regions < imported.regions.length;

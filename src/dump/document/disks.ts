@@ -10,7 +10,7 @@ export interface Disks {
    * compared with the score of one without.
    */
   readonly byStore: ReadonlyMap<number, DiskSpec>;
-  /** Bytes of a snapshot for each byte that PD counts. A store's files are at least as large as its snapshots. */
+  /** The ratio of a snapshot's size to the Region size that PD reports. A store's files are at least as large as its snapshots. */
   readonly inSnapshot: number;
 }
 

@@ -28,7 +28,7 @@ export interface SimulationOptions {
   /** Keeps the real names of zones and keys in the scenario. Addresses and changefeeds are never included. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
-  /** A plan for the run to rehearse, made from the same imported cluster. */
+  /** A planned change to the same imported cluster, for the run to simulate. */
   readonly plan?: Plan | undefined;
   /** The language of the title and the captions. */
   readonly words?: SentenceCatalogue;
@@ -44,7 +44,7 @@ const UNTIL_US = 30 * US_PER_S;
 const REHEARSAL_THREADS = 8;
 /** The sum of the weights of the workload's key ranges. */
 const WEIGHTS = 100_000;
-/** The highest region weight that a document takes. */
+/** The highest `region_weight` of a store that a scenario accepts. */
 const WEIGHT_MAX = 1_000_000;
 
 /** Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. */
@@ -74,7 +74,7 @@ export function simulationOf(
   const dead = stores.filter((id) => isDead(id, imported));
   const leaving = leavingOf(listed, plan);
   const { labelsOf, ...placement } = placementOf(imported, groups, splitKeys, zones.areOwn ? idOf : null);
-  // A plan counts the repair of the replicas on Down stores, so its rehearsal does not wait for max-store-down-time again.
+  // A planned change includes repairing the replicas on Down stores, so its simulation does not wait for max-store-down-time again.
   const down = plan === undefined ? [] : idsOf(listed.filter((store) => isDown(store, imported)));
   const disks = disksOf(imported, groups);
   const usual = configOf(imported, groups.length);
@@ -152,7 +152,7 @@ function whyNoSimulation(
   stores: readonly number[],
   plan: Plan | undefined,
 ): Sentence | null {
-  // If PD refuses the change, its run would end at once, as if the change were complete.
+  // Do not simulate a change that PD refuses: its run would end at once, as if the change were complete.
   if (plan?.refusal) return ['plan.refused', plan.refusal.stores];
   if (
     imported.tikv.length === 0 ||
@@ -236,8 +236,8 @@ function diskNote({ byStore }: Disks, { stores }: ImportedCluster): Sentence | f
 }
 
 /**
- * Returns the stores that are Offline in the run. A plan counts replicas on stores that PD has removed as lost, and a rolling restart is
- * rehearsed without any move. A Down store that the plan does not remove is not Offline.
+ * Returns the stores that are Offline in the run. With a planned change, these include stores that PD has removed but that still hold
+ * replicas, and exclude Down stores that the change does not remove. A rolling restart has none.
  */
 function leavingOf(listed: readonly Store[], plan: Plan | undefined): readonly number[] {
   if (plan === undefined) return idsOf(listed.filter(({ state }) => state === 'Offline'));
@@ -289,7 +289,8 @@ function regionOf(
 }
 
 function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined) {
-  // A rehearsal is longer than a plain run, and simulates faster while most Regions hibernate, so it gets few threads.
+  // The simulation of a planned change is longer than a plain run, and is faster while most Regions hibernate, so it gets few client
+  // threads.
   const extent = plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS };
   return { kind: 'ranges', id: 'load', ranges, ...extent };
 }

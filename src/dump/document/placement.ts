@@ -12,7 +12,7 @@ import type { RegionGroup } from './reduce.ts';
 const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclusive'];
 
 interface Placement {
-  /** Absent if PD's default rule, with isolation by zone, describes the placement fully. */
+  /** The scenario's placement rules; absent if PD's default rule, with isolation by zone, describes the placement fully. */
   readonly placement?: PlacementSpec;
   /** Returns the labels of a store that the rules refer to, plus `specialUse` if the store is reserved. */
   labelsOf(store: number): Labels;

@@ -14,11 +14,11 @@ import type { RegionGroup } from './reduce.ts';
 import { limitsOf } from './store-limits.ts';
 import type { RunStoreLimits } from './store-limits.ts';
 
-/** A rehearsal is sped up until it takes about this long. */
+/** The simulation of a planned change is sped up until it takes about this many seconds. */
 const AIM_S = 12;
 /**
- * The interval of PD's rounds in a rehearsal. Balancing starts one move per round, and a rehearsal allows two rounds per move, so that the
- * limits set the pace and not the rounds.
+ * The interval of PD's scheduling rounds when a planned change is simulated. Balancing starts one move per round, and two rounds are
+ * allowed per move, so that the store limits set the pace and not the rounds.
  */
 const ROUND_MS = 25;
 const ROUNDS_PER_MOVE = 2;
@@ -43,8 +43,8 @@ type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
 };
 
 /**
- * Returns the parts of a scenario that make it a rehearsal of a plan. Store limits and the rates of snapshots, disks and links are all
- * `speedup` times higher, so the real cluster's bottleneck is also the rehearsal's.
+ * Returns the parts of a scenario that simulate a planned change. Store limits and the rates of snapshots, disks and links are all
+ * `speedup` times higher, so the real cluster's bottleneck is also the simulation's.
  */
 export function rehearsalOf(
   plan: Plan,
@@ -71,7 +71,8 @@ export function rehearsalOf(
       ? ['balance-leader', 'rule-checker', 'joint-state-checker']
       : ['balance-leader', 'joint-state-checker'];
 
-  // PD's first round comes after one second, which is as long as a store limit accumulates tokens. So no run is quicker than its plan.
+  // PD's first round comes after one second, which is as long as a store limit accumulates tokens. So no run is quicker than the predicted
+  // minimum time.
   const at = 0.9 * FIRST_PD_ROUND_US;
   const commands = withoutFalse<ScenarioCommand>([
     {

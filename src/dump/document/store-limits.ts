@@ -16,12 +16,12 @@ export interface RunStoreLimits {
 
 const LIMIT_MAX = LIMITS.storeLimit.max;
 const STEPS = 1 / LIMITS.storeLimit.min;
-/** The run's default store limit is a whole number. It replaces a store's own limit if that is higher by at most this factor. */
+/** A store uses the run's default store limit, which is a whole number, if its own limit is higher by at most this factor. */
 const CLOSE = 1.02;
 
 /**
- * Returns the real store limits, `speedup` times higher. A grouped Region is charged once for all its members, so the limits are lowered to
- * match.
+ * Returns the real store limits, `speedup` times higher. A simulated Region that represents several real ones is charged only once, so the
+ * limits are lowered to match.
  */
 export function limitsOf(
   imported: ImportedCluster,

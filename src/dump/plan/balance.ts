@@ -33,7 +33,7 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
     if (placed.region.mib > 1 || regions.length < EMPTY_MOVES_BELOW)
       for (const { site } of placed.copies) held.get(site)?.push(placed);
   const averageMib = Math.floor(sum(regions, ({ region }) => region.mib) / regions.length);
-  // Pairs of stores between which nothing could move. They are tried again once the others are done.
+  // Pairs of stores between which no replica could move. They are tried again once the other pairs are done.
   let fruitless = new Map(sites.map((site) => [site, new Set<PlannedStore>()]));
 
   const clock = new BalanceClock(sites);

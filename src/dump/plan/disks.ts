@@ -8,15 +8,15 @@ export interface StoreUsage {
   readonly mib: number;
   readonly replicas: number;
   readonly disk: Disk | null;
-  /** Bytes on the store's disk for each byte that PD counts. */
+  /** The ratio of the store's disk usage to the size of its Regions as PD reports it. */
   readonly onDisk: number;
-  /** True if `onDisk` is only a bound, because the texts lack a `used_size`. */
+  /** True if the store's ratio of disk usage to Region size is a guess, because the pasted texts lack a `used_size`. */
   readonly isGuessed: boolean;
 }
 
 export interface ClusterUsage {
   readonly byStore: ReadonlyMap<number, StoreUsage>;
-  /** Bytes of a snapshot for each byte that PD counts. A store's files are at least as large as its snapshots. */
+  /** The ratio of a snapshot's size to the Region size that PD reports. A store's files are at least as large as its snapshots. */
   readonly inSnapshot: number;
 }
 

@@ -21,8 +21,8 @@ export const SNAPSHOT_MIB_PER_S = DEFAULT_CONFIG.store.snapshotBytesPerS / MIB;
 export const NO_MIN_DURATION: MinDuration = { ms: 0, limit: 'none', stores: [], perMinute: 0 };
 
 /**
- * Returns the minimum time of a plan's moves. `inSnapshot` is the bytes sent for each byte that PD counts, and `runToCompletion` is how many
- * operators PD runs at a time.
+ * Returns the minimum time of a plan's replica moves. `inSnapshot` is the ratio of snapshot size to PD's Region size, and `atOnce` is how
+ * many operators PD runs at a time.
  */
 export function minMoveDuration(layout: Layout, inSnapshot: number, atOnce: number): MinDuration {
   const { sites, reasons, largestMib } = layout;

@@ -17,8 +17,8 @@ import { restartFacts, zoneFacts } from './risks.ts';
 const CROWDED = 0.7;
 
 /**
- * Describes a plan as facts: what moves, whether it fits, how long it takes, what it costs, and what the loss of a zone would do. `today`
- * has the facts about the current cluster, and the plan's facts never report less risk than those.
+ * Describes a planned change as findings: what moves, whether it fits, how long it takes, what it costs, and what the loss of a zone would
+ * do. `today` has the findings about the current cluster, whose zone risks still apply.
  */
 export function planFacts(
   plan: Plan,
@@ -58,7 +58,7 @@ function refused({ refusal }: Plan): Fact | false {
 }
 
 function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: PlanReport): Fact | false {
-  // If the plan is stuck only when the disks are assumed fullest, the fact about space reports that instead.
+  // If the change cannot finish only when the disks are assumed fullest, the finding about disk space reports that instead.
   const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
   if (sure === null || sure.obstacle === null) return false;
   const holders = idsOf(sure.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0));

@@ -22,7 +22,7 @@ export interface PlanFigures {
   readonly crossZoneMib: number;
   readonly likelyCrossZoneMib: number;
   readonly least: MinDuration;
-  /** Regions that PD cannot bring into the state asked for. */
+  /** The Regions that PD cannot move off a leaving store, or cannot make satisfy their placement rules. */
   readonly stuck: readonly number[];
   readonly obstacle: Sentence | null;
   readonly stores: readonly StoreFigures[];
@@ -67,7 +67,7 @@ export interface PlanInputs {
   readonly change: ClusterChange;
 }
 
-/** Computes a plan's results from the final layout. `inSnapshot` is the bytes sent for each byte that PD counts. */
+/** Computes a plan's results from the final placement of replicas. `inSnapshot` is the ratio of snapshot size to PD's Region size. */
 export function planFiguresOf(layout: Layout, setup: PlanInputs, inSnapshot: number): PlanFigures {
   const { sites, regions, reasons, dropped, crossZoneMib, likelyCrossZoneMib } = layout;
   const { imported, changed, change } = setup;

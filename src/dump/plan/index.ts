@@ -18,16 +18,19 @@ import { initialLayout } from './start.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /**
- * The predicted result of a change. If the texts lack `used_size`, the values assume the fullest possible disks. `published` withholds the
- * values that are uncertain.
+ * The predicted result of a planned cluster change. If the pasted texts lack `used_size`, the values assume the fullest possible disks.
+ * `planReportOf` withholds the values that are uncertain.
  */
 export interface Plan extends PlanFigures, PlanInputs {
-  /** True if the plan includes PD's balancing, which then also runs in the rehearsal. */
+  /** True if the plan includes PD's Region balancing, which then also runs when the change is simulated. */
   readonly isBalanced: boolean;
   readonly refusal: RefusedRemoval | null;
   /** The stores for which the texts do not say how much disk space their replicas take. */
   readonly guessed: readonly number[];
-  /** The results with the emptiest disks that the texts allow; null unless they lead to another verdict. */
+  /**
+   * The plan's results with the emptiest disks that the pasted texts allow; null unless they differ materially from those with the fullest
+   * disks.
+   */
   readonly otherwise: PlanFigures | null;
   /** The plan's minimum time with the largest snapshots that the texts allow. */
   readonly leastIfLarge: MinDuration;
@@ -62,7 +65,7 @@ export function planOf(imported: ImportedCluster, text: string): Result<Plan, Se
   const guessed = [...fullest.byStore].flatMap(([id, { isGuessed }]) => (isGuessed ? [id] : []));
   const emptiest = guessed.length === 0 ? fullest : clusterUsageOf(setup.changed, 'none');
   const { leastIfLarge, ...worst } = tried(setup, isBalanced, fullest, emptiest.inSnapshot);
-  // The size on disk matters to balancing, and to repair once a store fills.
+  // The unknown disk usage affects the plan only if it includes balancing, or if a store fills up during repair.
   const matters = fullest !== emptiest && (isBalanced || storesThatFillUp(worst).length > 0);
   const best = matters ? tried(setup, isBalanced, emptiest, emptiest.inSnapshot) : worst;
   return ok({
@@ -81,7 +84,10 @@ function whyNoPlan(imported: ImportedCluster): Sentence | null {
   return missingRulesWarning(imported) || null;
 }
 
-/** Computes the plan several times, and returns the median try. `inSnapshot` is the smallest size of snapshots that the texts allow. */
+/**
+ * Computes the plan, with several seeds if it includes balancing, and returns the median try. `inSnapshot` is the smallest ratio of
+ * snapshot size to Region size that the pasted texts allow.
+ */
 function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, inSnapshot: number) {
   const { imported, changed, change } = setup;
   const count = isBalanced
@@ -99,7 +105,7 @@ function tried(setup: PlanInputs, isBalanced: boolean, holdings: ClusterUsage, i
   return widened(must(tries[count >> 1], 'the median try'), tries);
 }
 
-/** Returns `figures` with its bounds widened to hold for all tries. */
+/** Returns a plan's results with their bounds on moves, traffic and time widened to hold for all `tries`. */
 function widened<F extends PlanFigures>(figures: F, tries: readonly PlanFigures[]): F {
   return {
     ...figures,
@@ -114,7 +120,7 @@ export function storesThatFillUp({ stores }: PlanFigures): number[] {
   return idsOf(stores.filter(({ gets, fills }) => gets > 0 && fills));
 }
 
-/** Two counts of moves that differ by at most this share give the same verdict. */
+/** Two predicted counts of replica moves are treated as equal if they differ by at most this share. */
 const CLOSE = 0.1;
 
 function isSameVerdict(a: PlanFigures, b: PlanFigures): boolean {

@@ -11,8 +11,8 @@ import {
 import { sum } from '../lists.ts';
 
 /**
- * Returns a random cluster as pd-ctl prints it, and a change to it, for the benchmark and the tests that compare plans with their
- * rehearsals. Zones differ in size, stores in load, and Regions in size. Some clusters have TiFlash, a dead store or misplaced replicas.
+ * Returns a random cluster as pd-ctl prints it, and a change to it, for the benchmark and the tests that compare predictions with
+ * simulations. Zones differ in size, stores in load, and Regions in size. Some clusters have TiFlash, a dead store or misplaced replicas.
  * With `isUneven`, the cluster also has lagging or down replicas, and unequal disks, weights and limits.
  */
 export function randomChange(

@@ -14,9 +14,9 @@ export interface RestartRisks {
   /** The Regions that accept no writes at some point of the restart. `stores` has the stores whose restart causes that. */
   readonly regions: readonly number[];
   readonly stores: readonly number[];
-  /** The affected Regions that are already unavailable. */
+  /** The Regions that are unavailable even before the rolling restart. */
   readonly stopped: readonly number[];
-  /** The affected Regions that keep a majority, but only with a lagging replica. */
+  /** The Regions that keep a majority during the rolling restart, but only with a lagging replica. */
   readonly lagging: readonly number[];
   /** The zone whose loss stops most Regions while one store of another zone is down; null if none stops any. */
   readonly worst: { readonly store: number; readonly zone: string; readonly stop: number } | null;

@@ -8,7 +8,7 @@ import type { Plan } from './index.ts';
 import type { PlanReport } from './report.ts';
 import type { RestartRisks } from './restart.ts';
 
-/** The facts of a plan about Regions that would stop: on the loss of a zone, or during a rolling restart. */
+/** Reports which Regions a planned change would put at risk: on the loss of a zone, or during a rolling restart. */
 
 const ABOUT_ZONES: ReadonlySet<Sentence[0]> = new Set(['dr.zone', 'dr.unknown', 'pd.unplaced']);
 

@@ -8,7 +8,7 @@ import { configShowText, planForTest } from './testing.ts';
 /** Tests plans for unhealthy or unequal clusters against values calculated without the planner. */
 
 interface Own extends Partial<StoreSketch> {
-  /** Bytes on the store's disk for each byte that PD counts. */
+  /** The ratio of the store's disk usage to the size of its Regions as PD reports it. */
   readonly onDisk?: number;
   /** GiB of files on the disk that are not the store's. */
   readonly other?: number;

@@ -3,7 +3,7 @@ import type { Fact } from './fact.ts';
 
 const NAMED_MAX = 3;
 
-/** Adds the addresses of a fact's stores if their ids were made up, since such an id means nothing to the reader. */
+/** Adds the addresses of the stores that a finding names if their ids were made up, since such an id means nothing to the user. */
 export function withAddresses(about: Fact, imported: ImportedCluster): Fact {
   const numbered = about.stores
     .flatMap((id) => imported.stores.get(id) ?? [])

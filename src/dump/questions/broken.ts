@@ -13,7 +13,7 @@ import { isFull } from '../room.ts';
 import { canCommit, hasMajority, silentStoresOf, replicaHealthOf } from '../voting.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
-/** Returns facts on the health of stores and Regions at the time when the texts were taken. */
+/** Returns findings on the health of stores and Regions at the time when the pasted texts were captured. */
 export function healthFacts(imported: ImportedCluster): ListWithFalse<Fact> {
   const { regions, whole } = imported;
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');

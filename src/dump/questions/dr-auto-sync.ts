@@ -17,13 +17,16 @@ export function drAutoSyncFact({ replicationMode: mode }: ImportedCluster): Fact
     : fact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
 }
 
-/** The ids of the loss facts that name no particular stores, and how many stores fail in each. */
+/** The message ids of findings about losing any store or any pair of stores, with how many stores fail in each. */
 const ANY_STORES = new Map<Sentence[0], number>([
   ['all.any-store', 1],
   ['all.any-pair', 2],
 ]);
 
-/** Corrects the loss facts for DR auto-sync, under which a loss that leaves a majority may still make writes wait. */
+/**
+ * Corrects the findings about store and zone failures for DR auto-sync, under which a failure that leaves a majority may still make writes
+ * wait.
+ */
 export function adjustForDrAutoSync(
   losses: ListWithFalse<Fact>,
   imported: ImportedCluster,
@@ -51,7 +54,7 @@ export function adjustForDrAutoSync(
     const stores = any === 0 ? loss.stores : (hit[0] ?? []);
     const says: Sentence =
       zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
-    // Offer no outage to simulate: the simulation models only majorities, and would show no wait.
+    // Offer no outage to simulate: the simulation models only majorities, and would not show writes waiting for the lost DR site.
     return fact('risk', says, [['dr.then']], { stores });
   });
 }

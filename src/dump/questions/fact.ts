@@ -1,6 +1,6 @@
 import type { Sentence } from '../words/index.ts';
 
-/** The states of a fact, the most urgent first. `note` is neither good nor bad. */
+/** The severities of a finding about an imported cluster, the most urgent first. `note` is neither good nor bad. */
 export const FACT_STATES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
 
 /** The stores that fail in a simulated outage. */
@@ -10,7 +10,7 @@ export interface Outage {
   readonly zone?: string;
 }
 
-/** Maps each symptom that operators see to the stories of the library that show it. */
+/** Maps each symptom that operators see to the example scenarios that show it. */
 export const SYMPTOMS = {
   unresolved: ['stuck-lock', 'one-lock-holds-all', 'stuck-quorum'],
   ddl: ['ddl-job-lock', 'ddl-index-stops-checkpoint'],
@@ -32,13 +32,13 @@ export type Symptom = keyof typeof SYMPTOMS;
 export interface Fact {
   readonly state: (typeof FACT_STATES)[number];
   readonly says: Sentence;
-  /** Further sentences of the fact: the cause, and what to do. */
+  /** Further sentences of a finding, such as its cause and what to do. */
   readonly more: readonly Sentence[];
   readonly regions: readonly number[];
   readonly stores: readonly number[];
   readonly symptom?: Symptom;
   readonly outage?: Outage;
-  /** The zone whose loss the fact is about, if there is no `outage` to simulate. */
+  /** The zone whose loss the finding is about, if there is no `outage` to simulate. */
   readonly zone?: string;
   /** Pairs of stores and how many Regions stop without them, the worst first. */
   readonly pairs?: readonly { readonly stores: readonly [number, number]; readonly stop: number }[];

@@ -88,8 +88,8 @@ export function gcLogFacts(imported: ImportedCluster): ListWithFalse<Fact> {
 }
 
 /**
- * Returns the fact for a changefeed whose data was garbage collected. The fact does not expire: only a checkpoint that has advanced ends
- * it.
+ * Returns the finding for a changefeed whose data was garbage collected. Its log line never becomes outdated by age alone, only once the
+ * checkpoint has advanced.
  */
 function lost(line: LogLine, imported: ImportedCluster): Fact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';

@@ -28,13 +28,16 @@ import { trafficFacts, USD_PER_GB } from './traffic.ts';
 import { downgradeUnproven } from './unproven.ts';
 import { logWarningFacts } from './warnings.ts';
 
-/** Options for computing the facts of a topic. With `isTroubleOnly`, a topic may skip costly facts that can be neither broken nor a risk. */
+/**
+ * Options for computing the findings of a topic. With `isTroubleOnly`, a topic may skip costly findings that can be neither broken nor a
+ * risk.
+ */
 interface Asking {
   readonly usdPerGb: number;
   readonly isTroubleOnly: boolean;
 }
 
-/** The functions that compute each topic's facts, the most important topic first. Each topic has its own file. */
+/** The functions that compute the findings about an imported cluster, by topic, the most important first. */
 const TOPICS = {
   layout: layoutFacts,
   broken: (imported: ImportedCluster) => [
@@ -64,10 +67,10 @@ const TOPICS = {
 
 const ALL_TOPICS = Object.keys(TOPICS) as (keyof typeof TOPICS)[];
 
-/** The topics that can be answered from made-up Regions. */
+/** The topics of findings that still apply when the Regions are made up from a topology file. */
 const OF_LAYOUT: readonly string[] = ['layout', 'loss', 'placement'];
 
-/** The most facts shown for one topic. A day's log can give thousands of one kind. */
+/** The most findings shown for one topic. A day's log can give thousands of one kind. */
 const FACTS_MAX = 24;
 
 export interface Section {
@@ -88,7 +91,7 @@ export function findingsOf(imported: ImportedCluster, usdPerGb = USD_PER_GB, top
   return answers(imported, topics, { usdPerGb, isTroubleOnly: false });
 }
 
-/** Returns only the facts that are broken or a risk, and the unknown ones about health and losses. */
+/** Returns only the findings that are broken or a risk, and the undecided ones about health and about store or zone failures. */
 export function troubleFindingsOf(imported: ImportedCluster): Findings {
   const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isTroubleOnly: true });
   const sections = all.sections.flatMap(({ topic, facts }) => {

@@ -23,7 +23,7 @@ const instancesOf = ({ readings }: ImportedCluster): TiupInstance[] =>
 const storesAt = (row: TiupInstance, { stores }: ImportedCluster): Store[] =>
   [...stores.values()].filter((store) => isAtServerAddress(store, row));
 
-/** Returns the TiKV instances that are not Up and that no fact about Regions can include, because no text gives their store ids. */
+/** Returns the TiKV instances that are not Up and that no finding about Regions can include, because no pasted text gives their store ids. */
 export function unmatchedDownInstances(imported: ImportedCluster): TiupInstance[] {
   if (imported.whole.has('store')) return [];
   return instancesOf(imported).filter(
@@ -35,7 +35,7 @@ export function unmatchedDownInstances(imported: ImportedCluster): TiupInstance[
   );
 }
 
-/** True if another fact of the health section already names this instance. */
+/** True if another finding about the cluster's health already names this tiup instance. */
 function isNamed(row: TiupInstance, imported: ImportedCluster): boolean {
   if (row.role === 'pd')
     return imported.members.some((each) => isAtServerAddress(each, row) && each.state !== 'Up');

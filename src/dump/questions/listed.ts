@@ -87,7 +87,7 @@ function withoutReplicas(details: readonly RegionDetail[]): ListWithFalse<Fact> 
   ];
 }
 
-/** Returns a sentence for each thing that the facts assume because the texts leave it out. */
+/** Returns a sentence for each thing that the analysis assumes because the pasted texts leave it out. */
 export function assumptions(imported: ImportedCluster): Sentence[] {
   const stores = [...imported.stores.values()];
   const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>

@@ -12,7 +12,7 @@ const REPEAT_MS = 11 * MINUTE;
 /** What newer data says about the problem in a log line; null if it says nothing. */
 export type NewerEvidence = 'over' | 'lasts' | null;
 
-/** Adjusts a fact for the age of its log line. The fact of an old line becomes a note, unless newer data confirms the problem. */
+/** Adjusts a finding for the age of its log line. A finding from an old line becomes a mere note, unless newer data confirms the problem. */
 export function adjustForAge(
   found: Fact | false,
   atMs: number | null,

@@ -42,7 +42,7 @@ const STEPS =
 const actor = (id: number, s: number, call: string): string =>
   `Actor ${id}: \`mv\` [900s]\n  Epoch 7 [!!! ${s}s]\n    HashAgg ${id}02 [!!! 9s]\n      ${call} [!!! 9s]\n`;
 
-/** The test cases. `states` has the states of all facts, except those about missing texts. */
+/** The test cases for log analysis. `states` has the expected severity of each finding, except those about missing texts. */
 const CASES: readonly (readonly [name: string, text: string, states: string, ...says: string[]])[] = [
   [
     'a slow Region of the classic architecture',

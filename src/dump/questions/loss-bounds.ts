@@ -53,13 +53,13 @@ export function lossEstimator(
   };
 }
 
-/** Returns the state of a fact, given the fewest and the most Regions that stop. */
+/** Returns the severity of a failure, given the fewest and the most Regions that it stops. */
 function stateOf(least: number, most: number): Fact['state'] {
   if (least > 0) return 'risk';
   return most > 0 ? 'unknown' : 'fine';
 }
 
-/** Estimates the effect of losses from the replica counts of all stores, for when the Regions were not pasted. */
+/** Estimates the effect of store and zone failures from the replica counts of all stores, for when the Regions were not pasted. */
 export function lossBounds(imported: ImportedCluster): Fact[] {
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);

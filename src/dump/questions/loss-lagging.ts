@@ -7,7 +7,7 @@ import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
 /**
- * Corrects the facts about losses that leave a majority only with a lagging replica. Such a Region recovers, but its writes wait until
+ * Corrects the findings about failures that leave a majority only with a lagging replica. Such a Region recovers, but its writes wait until
  * then.
  */
 export function adjustForLaggingPeers(
@@ -28,7 +28,7 @@ export function adjustForLaggingPeers(
       ),
     );
     if (waiting.length === 0) return [loss];
-    // The loss of two stores is only a note, as in the other facts about pairs.
+    // A risk that needs two stores to fail is only a note, as in the other findings about pairs of stores.
     const state = loss.says[0] === 'all.any-pair' ? 'note' : 'risk';
     return [{ ...loss, state, more: [...loss.more, ['loss.waits', idsOf(waiting)]] }];
   });
@@ -37,7 +37,7 @@ export function adjustForLaggingPeers(
     : [...corrected, fact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
 }
 
-/** Returns the sets of stores whose loss a fact is about, as far as they concern this Region. */
+/** Returns the sets of failing stores that a finding is about, as far as they concern this Region. */
 function outagesOf(
   { says: [id], stores }: Fact,
   region: Region,

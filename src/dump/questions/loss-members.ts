@@ -34,7 +34,7 @@ export function pdMemberFacts({ members: all }: ImportedCluster): ListWithFalse<
   return [survives(all, []) ? fact('risk', says) : fact('broken', says, [['pd.lost'], ['pd.needed']])];
 }
 
-/** Adds to the loss facts what the loss of a zone or a machine does to PD. A zone whose loss costs PD its majority is a risk. */
+/** Adds to the findings about failures what the loss of a zone or a machine does to PD. A zone whose loss costs PD its majority is a risk. */
 export function adjustForPdMembers(facts: readonly Fact[], imported: ImportedCluster): ListWithFalse<Fact> {
   const all = imported.members;
   if (all.length === 0 || !survives(all, [])) return facts;

@@ -4,11 +4,11 @@ import type { Sentence } from '../words/index.ts';
 import type { Fact } from './fact.ts';
 import { unmatchedDownInstances } from './instances.ts';
 
-/** Turns a `fine` fact into an `unknown` one if it depends on data that was not read, and names that data. */
+/** Downgrades a finding from `fine` to `unknown` if it depends on data that was not read, and names that data. */
 
 const OF_REPLICAS = /^(?:id|region_id|store_id|is_learner|status|(?:down|pending)_peers|max-replicas)$/;
 
-/** For each topic, matches the fields whose values can change a verdict. */
+/** For each topic of findings, matches the names of the input fields on which a `fine` finding depends. */
 const RESTS_ON: Readonly<Record<string, RegExp>> = {
   broken: /^(?:capacity|available|low-space-ratio)$/,
   loss: new RegExp(`${OF_REPLICAS.source}|^(?:labels?|region_count)$`),
@@ -18,7 +18,7 @@ const RESTS_ON: Readonly<Record<string, RegExp>> = {
   merges: /^(?:approximate_\w+|size|\w+_key)$|merge/,
 };
 
-/** Matches the ids of verdicts that do not depend on the states of stores or on unread fields. */
+/** Matches the message ids of findings that do not depend on the states of stores or on unread fields. */
 const STANDS_ALONE = /^(?:pd\.|region\.check$|all\.healthy$|leaders\.schedulers$|policy\.)/;
 
 /** Returns the stores that count as alive although no text says so. An unlisted store is left out if its Regions report their own health. */
@@ -30,7 +30,7 @@ function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedClu
   return sortedUnique([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
 }
 
-/** Returns the facts of one topic, with each `fine` fact that the texts do not prove changed to `unknown`. */
+/** Returns the findings of one topic, with each `fine` one that the pasted texts do not prove changed to `unknown`. */
 export function downgradeUnproven(facts: Fact[], topic: string, imported: ImportedCluster): Fact[] {
   const fields = RESTS_ON[topic];
   if (fields === undefined || facts.every(({ state }) => state !== 'fine')) return facts;

@@ -72,7 +72,10 @@ export function readCells(
   for (const [row, name, value] of changes) row[name] = value;
 }
 
-/** A cell's parsed value, or the format that was expected instead. A rounded number has both. */
+/**
+ * A table cell's parsed value, or the format that was expected instead. A number that the input shows rounded may have both: it is used,
+ * and reported as inexact.
+ */
 interface Outcome {
   readonly value?: Json;
   readonly expected?: CellFormat;

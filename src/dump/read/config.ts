@@ -2,7 +2,7 @@ import { readCells } from './cells.ts';
 import type { Fields } from './json.ts';
 import type { CellFormat, Reading } from './reading.ts';
 
-/** The settings of PD that facts and plans use. */
+/** The PD settings that the analysis of an imported cluster uses, by the format of their values. */
 const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
   ['count', /^max-(?:replicas|merge-region-\w+|snapshot-count|pending-peer-count)$|-schedule-limit$/],
   ['number', /^(?:low-space|high-space|tolerant-size)-ratio$/],

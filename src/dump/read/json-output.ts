@@ -29,7 +29,7 @@ const CHECKPOINT_FIELDS = ['tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint
 const HEAT_FORMS = cellFormatsOf({ id: 'region_id', number: 'store_bytes total_flow_bytes flow_bytes' });
 const SAFE_POINT_FORMS = cellFormatsOf({ count: 'expired_at' });
 
-/** Recognises a pasted JSON value by its fields, and adds its contents to the reading. */
+/** Recognises a pasted JSON value by its fields, and adds its contents to the parse result. */
 export function readJsonOutput(value: Json | undefined, source: JsonContext): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
@@ -193,7 +193,7 @@ function errorCode(error: Fields): string {
   return [...textOf(error['message']).matchAll(/\[((?:\w+:)+Err\w+)\]/g)].at(-1)?.[1] ?? code;
 }
 
-/** Reads the output of `hot store`. */
+/** Reads the output of `pd-ctl hot store`. */
 function readStoreRates(fields: Fields, { into, isWhole }: JsonContext): void {
   into.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {

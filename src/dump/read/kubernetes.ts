@@ -18,7 +18,7 @@ const PODS_MAX = 500;
 interface Group {
   readonly name: string;
   readonly role: (typeof ROLES)[number];
-  /** The group's spec, including what it inherits from the cluster's. */
+  /** The Kubernetes spec of a group of PD, TiKV or TiFlash pods, including what it inherits from the cluster's spec. */
   readonly spec: Fields;
   readonly status: Fields;
 }
@@ -42,7 +42,7 @@ function groupsOf(resource: Fields): Group[] {
   });
 }
 
-/** Adds the servers of Kubernetes resources to the reading. Returns false if no resource has pods of PD, TiKV or TiFlash. */
+/** Adds the servers of Kubernetes resources to the parse result. Returns false if no resource has pods of PD, TiKV or TiFlash. */
 export function readKubernetes(resources: readonly Fields[], isWhole: boolean, into: Reading): boolean {
   const groups = resources.flatMap(groupsOf);
   if (groups.length === 0) return false;

@@ -42,7 +42,10 @@ export function yamlEnd(text: string, at: number): number {
   return end;
 }
 
-/** Adds a YAML text to the reading, up to its first syntax error. Returns whether the text was recognised, and the offset of that error. */
+/**
+ * Adds a YAML text to the parse result, up to its first syntax error. Returns whether the text was recognised, and the offset of that
+ * error.
+ */
 export function readYaml(
   yaml: string,
   into: Reading,

@@ -1,6 +1,6 @@
 import { parseTimeMs, tsoMs } from '../time.ts';
 
-/** The kinds of log line that facts are made from, and what their fields mean. */
+/** The kinds of log line that the analysis of an imported cluster understands, and what their fields mean. */
 
 /** For each kind of log line: its name, a pattern for its message or error, and the fields that it must have. */
 const KNOWN = [

@@ -47,7 +47,7 @@ export function unwrapLogLines(pasted: string): string {
   return HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
 }
 
-/** Adds a log line to the reading. Returns false if the line is in no known log format. */
+/** Adds a log line to the parse result. Returns false if the line is in no known log format. */
 export function readLogLine(line: string, into: Reading): boolean {
   const head = HEAD.exec(line);
   if (head === null) return readPlainLine(line, into);
@@ -124,7 +124,7 @@ function take(time: string, level: string, message: string, given: readonly Fiel
     if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs, cancelReason }))
       countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
   } else if (kind === 'subscriptions') {
-    // Each entry in the line's list of slowest subscriptions is read as a separate `late-table` line.
+    // Turn each entry in the line's list of slowest subscriptions into a separate log line about a lagging table.
     const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
     for (const entry of (fields['slowestinitializedsubscriptions'] ?? '').split('{')) {
       const [, resolvedts, tableid] = slowest.exec(entry) ?? [];

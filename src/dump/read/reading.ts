@@ -3,7 +3,7 @@ import type { LogKind } from './log-kinds.ts';
 import type { PlacementReading } from './placement.ts';
 import type { LogWarning } from './warnings.ts';
 
-/** The contents of pasted texts, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
+/** Types for the parsed contents of pasted texts, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
 
 export const STORE_STATES = ['Up', 'Disconnected', 'Down', 'Offline', 'Tombstone'] as const;
 
@@ -66,7 +66,7 @@ export type Completeness = 'all' | 'likely' | 'part';
 
 export interface ServerList {
   readonly servers: readonly Server[];
-  /** Whether the list has all stores. */
+  /** Whether the list of servers includes all stores of the cluster. */
   readonly extent: Completeness;
   readonly hasAllMembers: boolean;
   /** True if the list comes from a file that describes a cluster, not from a running cluster. */
@@ -214,7 +214,7 @@ export interface Reading {
   readonly operators: Operator[];
   readonly safePoints: SafePoint[];
   readonly changefeeds: Changefeed[];
-  /** Changefeeds whose checkpoint is 0. */
+  /** Changefeeds that have not started yet, so that their checkpoint is 0. */
   readonly unstarted: Pick<Changefeed, 'id' | 'state' | 'error'>[];
   readonly heat: HotStoreStats[];
   readonly logs: LogLine[];
@@ -239,7 +239,7 @@ export function emptyReading(name: string): Reading {
   };
 }
 
-/** Adds a problem to the reading, unless one of the same kind is there already. */
+/** Adds a problem to a text's parse result, unless one of the same kind is there already. */
 export function reportProblem(into: Reading, problem: Sentence): void {
   if (!into.problems.some(([id]) => id === problem[0])) into.problems.push(problem);
 }

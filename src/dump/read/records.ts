@@ -89,7 +89,7 @@ const storesIn = (row: Fields): number[] =>
     ({ length }) => length > 0,
   ) ?? [];
 
-/** Adds records of one kind to the reading. Returns false if they contain nothing that a fact could use. */
+/** Adds table rows or flat JSON records of one kind to the parse result. Returns false if they contain nothing usable. */
 export function readRecords(
   kind: RecordKind,
   rows: readonly Fields[],
@@ -308,7 +308,7 @@ function readPeers(rows: readonly Fields[], { extent, query }: RecordsContext, i
   addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, into);
 }
 
-/** Whether the last Region has fewer replicas than each of those just before it. */
+/** True if the last Region in a table of peers has fewer replicas than each of the Regions just before it, which suggests truncation. */
 function endsShort(groups: readonly (readonly Fields[])[]): boolean {
   const sizes = groups.slice(-20).map(({ length }) => length);
   const last = sizes.pop() ?? 0;

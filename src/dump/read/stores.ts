@@ -21,7 +21,7 @@ export const STORE_CELL_FORMATS = cellFormatsOf({
   duration: 'uptime',
 });
 
-/** Adds the elements of one `store` output to the reading, and returns the stores that could be parsed. */
+/** Adds the elements of one `pd-ctl store` output to the parse result, and returns the stores that could be parsed. */
 export function readStores(elements: readonly Json[], into: Reading): readonly Store[] {
   const read = elements.map(fieldsOf).flatMap((element, i) => {
     const store = readStore(element, `stores.${i}.store`, into);

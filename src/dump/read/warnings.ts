@@ -1,4 +1,4 @@
-/** Counts, by message, the warnings and errors in the logs that have no fact of their own. */
+/** Counts, by message, the warnings and errors in the logs that are of no specifically analysed kind. */
 
 export interface LogWarning {
   readonly isError: boolean;

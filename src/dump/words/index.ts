@@ -26,7 +26,7 @@ export const english = {
 
 export type SentenceCatalogue = typeof english;
 
-/** A sentence's id followed by its parameters, like the engine's statements. */
+/** A sentence's message id followed by its parameters, to be formatted in the user's language. */
 export type Sentence = {
   [K in keyof SentenceCatalogue]: SentenceCatalogue[K] extends (...about: infer P) => string
     ? readonly [K, ...P]

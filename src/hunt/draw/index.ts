@@ -10,14 +10,17 @@ import { drawChurn, drawEnding } from './script.ts';
 import { drawLimits, withDrawnConfig, withGcSafeForLateFeeds, withDefaultTsBatches } from './settings.ts';
 import { drawTargets } from './targets.ts';
 
-/** The length of a random scenario. The nemesis acts only in the first half, and its longest fault lasts twenty seconds. */
+/**
+ * The length of a random scenario. The nemesis (the random fault injector) acts only in the first half, and its longest fault lasts twenty
+ * seconds.
+ */
 const UNTIL_US = 42 * US_PER_S;
 
-/** Draws a random scenario for the nemesis from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
+/** Draws a random scenario for fault injection from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
 export function drawScenario(plot: ScenarioPlot, rng: Rng): ScenarioDoc {
   const limits = drawLimits(rng.fork('limits'));
-  // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired does harm, as in the real
-  // system (tiflow#9440).
+  // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired breaks guarantees, as in
+  // the real system (tiflow#9440).
   const isFenced = plot.target === 'cluster' || plot.target === 'both-ways';
   const scenario = scenarioOf({
     id: `drawn-${plot.name}`,

@@ -18,8 +18,8 @@ import { maybe } from './maybe.ts';
 import type { ScenarioPlot } from './plots.ts';
 
 /**
- * Draws the workloads of a plot. They have no end time: the nemesis ends them when its faults end, and varies the pace of `mixed` and
- * `bank`.
+ * Draws the workloads of a random scenario. They have no end time: the fault injector ends them when its faults end, and varies the pace of
+ * `mixed` and `bank`.
  */
 export function drawWorkloads(plot: ScenarioPlot, rng: Rng): readonly WorkloadSpec[] {
   return [...writers(plot, rng), ...readers(plot, rng.fork('readers'))];
@@ -39,8 +39,8 @@ function writers({ data, target }: ScenarioPlot, rng: Rng): WorkloadSpec[] {
 }
 
 /**
- * Draws the read workloads of a plot. A plot with a switchover gets none: a switchover is refused if there are readers, since they would
- * stay behind.
+ * Draws the read workloads of a random scenario. One with a switchover gets none: a switchover is refused if there are read clients, since
+ * they would stay behind.
  */
 function readers({ data, target, ending }: ScenarioPlot, rng: Rng): ReadsWorkload[] {
   if (!data.includes('bank') || target === 'views' || ending === 'switchover' || rng.chance(2, 3)) return [];

@@ -22,7 +22,7 @@ export interface ScenarioPlot {
     | 'views'
     | 'blackhole';
   readonly ending?: 'switchover' | 'restore' | 'undo' | 'flashback' | 'redo';
-  /** The topics of the rules that can matter in this plot, besides those of Raft and Regions. */
+  /** The topics of the safety rules that can matter in this kind of scenario, besides those of Raft and Regions. */
   readonly topics: readonly GroupId[];
 }
 
@@ -68,7 +68,7 @@ export const PLOTS: readonly [ScenarioPlot, ...ScenarioPlot[]] = [
   { name: 'lists-to-nowhere', data: ['raw', 'lists'], target: 'blackhole', topics: ['timestamps', 'txn'] },
 ];
 
-/** Returns the plots in which rules of these topics can matter; all plots if none matches. */
+/** Returns the outlines of random scenarios in which safety rules of these topics can matter; all outlines if none matches. */
 export function plotsFor(topics: readonly GroupId[]): readonly ScenarioPlot[] {
   const fitting = PLOTS.filter((plot) => plot.topics.some((topic) => topics.includes(topic)));
   return fitting.length === 0 ? PLOTS : fitting;

@@ -8,9 +8,12 @@ import { drawRaceCommands } from '../incidents/race.ts';
 import { ZONES } from './cluster.ts';
 import { drawLimits, withDrawnConfig } from './settings.ts';
 
-/** When a race begins. The cluster has elected its leaders by then. */
+/** When the overlapping Region operations and faults of a race scenario begin. The cluster has elected its leaders by then. */
 const FROM_US = 600 * US_PER_MS;
-/** The time limit of a race. A trial ends when the cluster has recovered, so only a hang takes this long. */
+/**
+ * The time limit of a scenario that races Region operations against faults. A trial ends when the cluster has recovered, so only a hang
+ * takes this long.
+ */
 const UNTIL_US = 80 * US_PER_S;
 
 /** A workload with just enough writes for the log of every Region to grow. */

@@ -10,8 +10,8 @@ import type { ScenarioPlot } from './plots.ts';
 type Rarity = (cluster: ClusterSpec, plot: ScenarioPlot, rng: Rng) => Partial<ClusterSpec>;
 
 /**
- * Returns a rare variation that alters the changefeeds. It skips plots with a recovery, views or two-way replication, which need their
- * changefeed from start to end.
+ * Returns a rare variation that alters a random scenario's changefeeds. It skips scenarios with a recovery, views or two-way replication,
+ * which need their changefeed from start to end.
  */
 function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
   return ({ changefeeds }, { ending, target }, rng) =>

@@ -8,8 +8,8 @@ import type { ScenarioPlot } from './plots.ts';
 const BACKUP = 's3://backup/a';
 
 /**
- * Draws the commands of a plot's ending. The nemesis waits for each command to finish before the next, so only the first one's time matters
- * much.
+ * Draws the commands that end a random scenario: a switchover, a restore, or a disaster and its recovery. The fault injector waits for each
+ * command to finish before the next, so only the first one's time matters much.
  */
 export function drawEnding({ ending }: ScenarioPlot, rng: Rng): readonly ScenarioCommand[] {
   const at = rng.between(2_500, 5_000) * US_PER_MS;
@@ -28,7 +28,7 @@ export function drawEnding({ ending }: ScenarioPlot, rng: Rng): readonly Scenari
   ];
 }
 
-/** Draws periodic splits, merges and leader transfers, in addition to those of the nemesis. */
+/** Draws periodic splits, merges and leader transfers, in addition to those of the random fault injector. */
 export function drawChurn(rng: Rng): readonly ChurnSpec[] {
   if (!rng.chance(1, 4)) return [];
   return (['split', 'merge', 'transfer'] as const)

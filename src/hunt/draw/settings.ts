@@ -11,7 +11,10 @@ import { pick } from '../chance.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
-/** The values of settings that give up a guarantee, each with the story that shows how. A hunt with all rules on would only rediscover them. */
+/**
+ * The values of settings that give up a guarantee, each with the example scenario that shows how. A search for failures would only
+ * rediscover them.
+ */
 export const KNOWN_UNSAFE_SETTINGS: Readonly<Record<string, string>> = {
   'causalTs.flushOn=leader': 'h2-flush-too-late',
   'causalTs.flushOn=candidate': 'h3-flush-too-early',
@@ -20,8 +23,8 @@ export const KNOWN_UNSAFE_SETTINGS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The values of settings that reverse a rule, each with what then goes wrong. That is no safer than switching the rule off, and TiKV has
- * none of these values.
+ * The values of settings that defeat a safety rule, each with what then goes wrong. That is no safer than switching the rule off, and TiKV
+ * has none of these values.
  */
 const UNSOUND: Readonly<Record<string, string>> = {
   'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',

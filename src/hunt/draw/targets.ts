@@ -86,7 +86,7 @@ function drawPrecautions({ data, target, ending }: ScenarioPlot, rng: Rng): Disa
   };
 }
 
-/** Draws a sink URI for the plot's target. Null if the target is the downstream cluster, or there is none. */
+/** Draws a sink URI for a random scenario's changefeed. Null if it writes to the downstream cluster, or there is no changefeed. */
 function drawSink({ target }: ScenarioPlot, rng: Rng): string | null {
   const some = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
   const partitions = `partition-num=${pick([1, 2, 3], rng)}`;

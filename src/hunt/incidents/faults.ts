@@ -48,7 +48,7 @@ function serviceLinks(place: IncidentSite): (readonly [ProcessId, ProcessId])[] 
   return [...links, ...['etcd-1', store, ...peers, ...targets].map((to) => [capture, to] as const)];
 }
 
-/** Kills or pauses a process. A capture is never paused, because its writing after its lease has expired is a known hole. */
+/** Kills or pauses a process. A capture is never paused, because the real system is known to let it write after its lease has expired. */
 const outage: Draw = (place) => {
   const { rng, victim } = place;
   const store = storeProcess(victim);

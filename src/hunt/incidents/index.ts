@@ -9,10 +9,10 @@ import { drawTemporaryFault } from './faults.ts';
 import { drawOperation, regionOperations } from './operations.ts';
 import { drawIncidentSite, type IncidentSite } from './site.ts';
 
-/** Draws the commands of an incident, with times relative to the first command. */
+/** Draws the commands of an incident (an operation, a fault, or both), with times relative to the first command. */
 type Incident = (place: IncidentSite) => readonly ScenarioCommand[];
 
-/** The longest that a fault lasts in an incident. A liveness check reports only after several timeouts. */
+/** The longest that a randomly drawn fault lasts. A liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
 
 /** Turns actions into commands: the first at `from`, and the others `gapUs` apart. */

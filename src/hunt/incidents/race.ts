@@ -50,7 +50,10 @@ function operation(place: IncidentSite, from: SimTime): ScenarioCommand[] {
   });
 }
 
-/** Returns the actions that move a replica to a newly added store. In a race every store has every Region, so there is no other target. */
+/**
+ * Returns the actions that move a replica to a newly added store. In these small clusters every store has every Region, so there is no
+ * other target.
+ */
 function moveToNewStore({ scenario, region, victim, stores }: IncidentSite): readonly Action[] {
   return [
     { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },

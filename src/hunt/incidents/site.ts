@@ -3,7 +3,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
 
-/** The Region and stores that an incident affects. Most failures need two or three events in the same place. */
+/** The Region and stores at which random faults and operations are aimed. Most failures need two or three events in the same place. */
 export interface IncidentSite {
   readonly scenario: ScenarioDoc;
   readonly region: RegionId;
