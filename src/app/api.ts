@@ -111,7 +111,7 @@ function playingCalls(page: Page, order: CallOrder, opener: RunOpener) {
         if (!read.ok) return read;
         const { playUntil } = await import('./presenting.ts');
         release();
-        // A lesson's Your turn can play inside the lesson's frame, but no outcome is measured there.
+        // The part of a lesson in which the user acts (Your turn) can play without leaving the lesson, but no outcome is measured there.
         if (read.value === 'outcome' || !isReadersTurn(store.getState())) showEverything(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;

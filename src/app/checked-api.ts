@@ -88,7 +88,7 @@ const place = wholeNumber(0, LIMITS.commands);
 
 const timedAction = objectOf({ at: seconds, action: textValidator });
 
-/** Only null removes a command: a forgotten argument must not. */
+/** Accepts a timed command, or null to remove one. A forgotten argument is an error, so that it cannot remove a command. */
 const commandOrNull: Validator<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
   input === null ? ok(null) : timedAction(name, input);
 
@@ -118,7 +118,7 @@ const SHOWN: Readonly<Record<keyof ShowOptions, true>> = {
   rate: true,
 };
 
-/** Checks only the field names of the argument of `formatArgument`, which checks the values itself. */
+/** Checks only the field names of the argument of `raftide.show`, which checks the values itself. */
 const showing: Validator<ShowOptions> = (name, input) => {
   const given = objectValidator(name, input);
   if (!given.ok) return given;

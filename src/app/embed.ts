@@ -9,8 +9,8 @@ import type { UiStore } from '../ui/state/store.ts';
 import type { RaftideApi } from '../model/page-api.ts';
 
 /**
- * Raftide inside another page: `?embed=v1&view=map#/first-light`. The two pages talk by `postMessage`, with the words
- * of {@link RaftideApi}:
+ * Raftide inside another page: `?embed=v1&view=map#/first-light`. The two pages talk by `postMessage`, with the call names of {@link
+ * RaftideApi}:
  *
  *     parent                                             embedded page
  *       │ 'PING'                                              │
@@ -73,8 +73,8 @@ interface Call {
 }
 
 /**
- * Answers the parent page's calls and sends it `moment` events. PONG waits for `staying`, because a page that redirects to another release
- * must not send it.
+ * Answers the parent page's calls and sends it `moment` events. The reply to PING waits for `staying`, because a page that redirects to
+ * another release must not report that it is ready.
  */
 export function listenToParent(api: RaftideApi, store: UiStore, staying: Promise<void>): void {
   const { parent } = window;

@@ -9,7 +9,7 @@ declare global {
   }
 }
 
-/** Starts the engine in a worker. No other code of the page does this. */
+/** Starts the simulation engine in a web worker, and returns a client for it. */
 export function startEngine(onCrash: (error: string) => void): EngineClient {
   return createEngineClient({ startWorker: () => takeEarlyWorker() ?? startWorker(), onCrash });
 }
@@ -32,7 +32,7 @@ function takeEarlyWorker(): Worker | null {
   if (window.raftideEarlyWorker === undefined) return null;
   const { worker, events } = window.raftideEarlyWorker;
   delete window.raftideEarlyWorker;
-  // The early script in `index.html` set both handlers.
+  // Remove the two handlers that the script in `index.html` set when it started the worker.
   Object.assign(worker, { onmessage: null, onerror: null });
   // Replay the buffered events in a microtask, after the caller has added its listeners.
   queueMicrotask(() => {

@@ -16,7 +16,7 @@ const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
   hunt: { opens: 'hunt' },
 };
 
-/** Returns a screen's kind for the browser history. The screen of a broken rule counts as part of its run or step. */
+/** Returns a screen's kind for the browser history. The screen that shows a switched-off protocol rule counts as part of its run. */
 function kindOf({ kind }: Screen): Screen['kind'] {
   return kind === 'break' ? 'run' : kind;
 }
@@ -59,7 +59,7 @@ export class AddressBar {
 
   follow(): void {
     this.store.subscribe((state, before) => {
-      // A builder draft saved for this run is applied while the run is still opening, and that change must not be ignored.
+      // A draft from the scenario builder is applied while the run is still opening, and the URL must follow that change too.
       const isRetold =
         state.opening === null && state.scenario !== null && state.scenario !== before.scenario;
       if (this.openings > 0 && !isRetold) return;
@@ -185,7 +185,7 @@ function choicesIn(state: UiState): readonly unknown[] {
   return [brokenRuleOf(screen), lesson?.isAsking ?? false, stop, ...CHOICE_KEYS.map((key) => state[key])];
 }
 
-/** True for a trade-off or a closed lesson. Unlike an untouched story, they keep their moment on a reload. */
+/** True while a setting's trade-off is shown or a lesson has been closed. The URL then keeps the playhead's time across a reload. */
 function keepsMoment({ tradeOff, lesson }: UiState): boolean {
   return tradeOff !== null || lesson?.isOpen === false;
 }

@@ -46,7 +46,10 @@ export async function show({ store, controller }: Page, wanted: ShowOptions): Pr
   return ok(true);
 }
 
-/** Switches between the lesson, story and instruments looks. A run without captions has no lesson, so asking for one changes nothing. */
+/**
+ * Switches the page between its lesson, story and instruments modes. A run without captions has no lesson, so asking for one changes
+ * nothing.
+ */
 async function showLook(controller: Controller, look: Look): Promise<void> {
   const { store } = controller;
   const { lesson, scenario, commands, tool } = store.getState();
@@ -83,8 +86,8 @@ export async function playUntil(
   let held: SimTime | null = null;
   await playWhile(page, (state) => {
     const at = end(state);
-    // Hold the playhead at the time that the experiment has reached. On a slow machine it could otherwise pass the experiment's end and
-    // have to jump back.
+    // Hold the playhead at the time that the comparison with and without the commands has reached. On a slow machine the playhead could
+    // otherwise pass the comparison's end and have to jump back.
     held = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
     if (state.holdAt !== held) store.setState({ holdAt: held });
     return state.cursor < at;

@@ -131,7 +131,7 @@ describe('a state as bytes', () => {
     const records = new Plain();
     const codec = codecOf(records);
     const record = { term: 1, index: 2 };
-    // Records may hold lists, and a list may hold records and other things.
+    // The codec must handle a record that holds a list, and a list that mixes records with other values.
     const other = { term: 1, index: [3, [4]] };
     const state = {
       logs: [[record], [record, [other], other, record]],
@@ -232,7 +232,7 @@ describe('a state read into one that is given up', () => {
     expect(back.account).toBe(account);
     expect(back.account.friends[0]).toBe(account);
     expect(back.same).toBe(same);
-    // These objects must be unchanged, because other code may still hold them.
+    // Restoring a state must not overwrite these objects, because other code may still hold them.
     expect([note.text, list, fixed.name]).toEqual(['now', ['now'], 'now']);
     expect(back.fixed).toBeInstanceOf(Frozen);
   });

@@ -201,7 +201,10 @@ export class GraphReader {
     return former;
   }
 
-  /** Reads an immutable object. Returns `was` if all its fields are unchanged, and otherwise a new object. */
+  /**
+   * Reads an immutable object. Returns `was`, the discarded state's object at this position, if all its fields are unchanged, and otherwise
+   * a new object.
+   */
   private sameFields(was: Fields, { proto, keys, columns }: Shape): Fields {
     let object: Fields | null = null;
     let i = 0;

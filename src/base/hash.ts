@@ -1,6 +1,6 @@
 /**
- * A rolling 64-bit hash, made of two 32-bit lanes of integer mixing. Not cryptographic; made to detect any difference between two runs. It
- * is updated as the run goes, so reading it at the end costs nothing.
+ * A rolling 64-bit hash, made of two 32-bit lanes of integer mixing. Not cryptographic; made to detect differences between two runs. It is
+ * updated as the run goes, so reading it at the end costs nothing.
  */
 export class Fingerprint {
   private high = 0x243f6a88;
@@ -16,7 +16,7 @@ export class Fingerprint {
     const top = Math.floor(value / 0x100000000);
     this.word(value - top * 0x100000000);
     this.word(top);
-    // Fractions are not expected, but must not vanish silently.
+    // A fractional part is not expected, but must still change the hash.
     const fraction = value - Math.floor(value);
     if (fraction !== 0) this.word(Math.floor(fraction * 0x100000000));
   }

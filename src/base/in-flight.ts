@@ -23,7 +23,7 @@ export class InFlightMap<K, V> {
 
   /** Sets an entry. Do not call this while iterating, because it may replace the underlying `Map`. */
   set(key: K, value: V): void {
-    // A larger map is copied less often.
+    // Replacing the `Map` copies every entry, so the larger it is, the less often it is replaced.
     if (++this.sets > SETS_PER_MAP + 8 * this.map.size) {
       this.sets = 0;
       this.map = new Map(this.map);

@@ -15,7 +15,7 @@ const COPY_STRIDE = 8;
 const HOME_BITS = 8;
 const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENT_DISTANCES };
 const ELSEWHERE_BITS = 27;
-/** A match of this many bytes ends the search, and ranks above any shorter match. */
+/** A match of this many bytes is long enough to end the search early, and ranks above any shorter match. */
 const LONG = 48;
 const ALWAYS = 10_000;
 

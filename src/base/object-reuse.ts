@@ -13,7 +13,7 @@ const GONE_MAX = 1.5;
  * immutable. The object at the same position usually has the same type, and often the same contents.
  */
 export class ObjectReuse {
-  /** For each object, the last state that reused it. Most objects are reused for every state, so the table rarely changes. */
+  /** For each object, the number of the last restored state that reused it. Most objects are reused every time, so the table rarely changes. */
   private taken = new Map<unknown, { state: number }>();
   private state = 0;
   private count = 0;

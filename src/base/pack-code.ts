@@ -8,8 +8,8 @@ const NUMBER_BITS = 30;
 export const NUMBER_SYMBOLS = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
 const BYTES = 256;
 /**
- * The distance symbols, in order: the same position of the base (home), the recent distances, elsewhere in the target, elsewhere in the
- * base.
+ * The symbols that say where a copy in a delta comes from, in order: the same position of the base, a recently used distance, elsewhere in
+ * the target, elsewhere in the base.
  */
 export const SAME_OFFSET_SYMBOL = 0;
 export const FIRST_RECENT_SYMBOL = 1;

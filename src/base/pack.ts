@@ -22,8 +22,8 @@ import type { Sections } from './sections.ts';
 import { sectionStart } from './sections.ts';
 
 /**
- * The packer first builds a code after this many deltas, and again each time the count has grown `LEARN_AGAIN`-fold. It learns from the
- * latest half of the deltas.
+ * The packer first builds its Huffman codes after this many deltas, and again each time the count has grown `LEARN_AGAIN`-fold. It learns
+ * from the latest half of the deltas.
  */
 const LEARN_FIRST = 16;
 const LEARN_AGAIN = 8;

@@ -8,7 +8,7 @@ const QUICK_BITS = 9;
 /** The number of low bits of a table entry that hold the code word's length. */
 const LENGTH_BITS = 4;
 
-/** The weight of one occurrence of a symbol, relative to the minimum weight of the escape symbol. */
+/** The Huffman weight of one occurrence of a symbol. The escape symbol's weight is at least 1. */
 const SEEN = 16;
 
 /**

@@ -1,7 +1,7 @@
 const KEPT = 12;
 /**
- * The largest difference from a recent number that still gets a short code. Related counters are often one or two apart, by what is in
- * flight.
+ * The largest difference from a recently written number that still gets a short code. Related counters, such as a log's indexes, are often
+ * one or two apart.
  */
 const REACH = 2;
 const NEIGHBOURS = 2 * REACH + 1;

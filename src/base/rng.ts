@@ -76,7 +76,10 @@ export class Rng {
     return low + this.below(high - low + 1);
   }
 
-  /** Skips a number of draws that depends on `salt`. The stream stays on its sequence, so a keyframe still only counts draws. */
+  /**
+   * Skips a number of random draws that depends on `salt`. The stream stays on its sequence, so a saved state can still describe it by a
+   * count of draws.
+   */
   reroll(salt: number): void {
     for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
   }

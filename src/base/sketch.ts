@@ -60,7 +60,7 @@ export class QuantileSketch {
 
 function binOf(value: number): number {
   if (value < SUB_BINS) return value;
-  // Shifts work on 32 bits, which is 71 minutes in µs. Half the value lies one power of two, or SUB_BINS bins, lower.
+  // Bit shifts work on only 32 bits (71 minutes in µs), so a larger value is halved first. Halving moves it down by `SUB_BINS` bins.
   if (value >= WORD) return binOf(Math.floor(value / 2)) + SUB_BINS;
   const shift = 31 - Math.clz32(value) - SUB_BITS;
   return (shift + 1) * SUB_BINS + ((value >>> shift) & (SUB_BINS - 1));

@@ -4,7 +4,10 @@ import { isWideText, readChars, writeChars } from './chars.ts';
 import { SharedAcrossCopies } from './shared.ts';
 
 export const STRINGS_PER_PAGE = 1_024;
-/** The number of pages that stay uncompressed. Recent strings are read most often, and are added again by every other holder. */
+/**
+ * The number of the string pool's pages that stay uncompressed. Recent strings are read most often, and are added again by each replica
+ * that holds them.
+ */
 const OPEN = 4;
 /** Runs of one character are run-length encoded from this length on, because values are padded with such runs. */
 const RUN_MIN = 4;

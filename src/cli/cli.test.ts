@@ -135,7 +135,7 @@ describe('run', () => {
     const argv = ['run', 'storage-sink', '--until', '4s', '--metrics', 'metrics'];
     const { files } = await cli(argv, { real: true });
     const lags = files['metrics']?.match(/^ticdc_owner_checkpoint_ts_lag\{.*"cf-1"\} \d.* \d{10}$/gm);
-    // In the first second there is no checkpoint yet.
+    // The first second has no sample of the changefeed's lag, because there is no checkpoint yet.
     expect(lags?.length).toBe(3);
     expect(files['metrics']).toMatch(/\n# EOF\n$/);
   });
@@ -148,7 +148,7 @@ describe('run', () => {
           ?.match(new RegExp(`(?<=before_propose_seconds_${name}\\{instance="store-1"\\} )\\S+`, 'g'))
           ?.at(-1),
       );
-    // One put: 15 µs in the storage layer and at most one turn of the raftstore.
+    // The run has one put, which waits 15 µs in the storage layer and at most one turn of the raftstore before it is proposed.
     expect(last('count')).toBe(1);
     expect(last('sum')).toBeGreaterThanOrEqual(15e-6);
     expect(last('sum')).toBeLessThan(270e-6);

@@ -39,7 +39,7 @@ export const EXHIBIT_COMMAND: CliCommand = {
   run: exhibit,
 };
 
-/** The rules that `exhibit` can demonstrate: those with a story and a check that guards them. */
+/** The protocol rules that `exhibit` can demonstrate: those with a story, and with a check that should fail without the rule. */
 const EXHIBITS = RULES.filter((rule) => rule.story !== '' && rule.guards.length > 0);
 
 /** The results of a rule's story on many seeds, with the rule and without it. */
@@ -47,11 +47,14 @@ interface Exhibit {
   readonly rule: string;
   readonly story: string;
   readonly guards: readonly string[];
-  /** The number of runs with the rule on, and the seeds on which a check was violated anyway. */
+  /** The number of runs with the protocol rule on, and the seeds on which a check was violated anyway. */
   readonly on: { runs: number; readonly violated: { readonly seed: number; readonly checks: string }[] };
-  /** The number of runs with the rule off, the seeds on which no guarding check was violated, and in how many runs each check was. */
+  /**
+   * The number of runs with the protocol rule off, the seeds on which none of the checks meant to detect that failed, and in how many runs
+   * each check failed.
+   */
   readonly off: { runs: number; readonly missed: number[]; readonly by: Record<string, number> };
-  /** The seeds on which no guarding check was violated but the run was degraded, each with what happened. */
+  /** The seeds on which a run without the protocol rule was degraded but passed the checks meant to detect that, each with what happened. */
   readonly degraded: { readonly seed: number; readonly words: string }[];
 }
 
@@ -87,7 +90,8 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         hear.push((at, { violated: checks }) => {
           on.runs++;
-          // A story with a given defect also violates other checks, so only those that guard the rule count.
+          // If the rule's story needs a defect to be set (`given`), that defect violates other checks too, so only the rule's own checks
+          // count.
           const bad = given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
           if (bad.length > 0) on.violated.push({ seed: at, checks: bad.join(', ') });
         });

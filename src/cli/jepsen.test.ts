@@ -36,8 +36,8 @@ function entryOf(line: string): Entry {
 }
 
 /**
- * Returns the operations that `trace --format jepsen` prints. Also asserts Jepsen's rules: a process does one thing at a time, and nothing
- * after an info.
+ * Returns the operations that `trace --format jepsen` prints. Also asserts Jepsen's rules: a process has one operation at a time, and none
+ * after an operation with an unknown outcome (`:info`).
  */
 async function historyOf(words: readonly string[], files: Record<string, string> = {}): Promise<Op[]> {
   const { out, err, code } = await cli(['trace', ...words, '--format', 'jepsen'], { files, real: true });

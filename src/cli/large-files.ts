@@ -41,8 +41,8 @@ export async function readLargeFiles(
 }
 
 /**
- * Returns the heap bytes that the decoded text will take: V8 uses one byte per character only if the whole string is Latin-1. This matters
- * because one string that is too large ends every thread.
+ * Returns the heap bytes that the decoded text will take: V8 uses one byte per character only if the whole string is Latin-1. This is
+ * checked first, because allocating a string that does not fit ends every thread.
  */
 function decodedSize(bytes: Uint8Array): number {
   // UTF-16 input already has its decoded size. A UTF-8 byte order mark is skipped.

@@ -7,7 +7,10 @@ import type { CliDependencies } from './dependencies.ts';
 
 /** How much of a run is fingerprinted for a link without a moment, which plays from the beginning. */
 const BEGINNING_US = 10 * US_PER_S;
-/** The most queue items that are run to fingerprint a link: a few seconds of work. The fingerprint ends there. */
+/**
+ * The most simulation events that are run to compute a link's fingerprint: a few seconds of work. The fingerprint covers no more than
+ * those.
+ */
 const ITEMS_MAX = 100_000;
 
 /** Returns the fingerprint digits of a run up to the moment of its link; null if the scenario cannot be run. */

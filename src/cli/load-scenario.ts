@@ -71,7 +71,10 @@ export const ONE_RUN_FLAGS: FlagsByName = {
 export interface LoadedScenario {
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
-  /** What the scenario's link says about its sender's run. `NO_ORIGIN` if there is no link, or if flags change the run. */
+  /**
+   * What the scenario's link says about the run that its sender saw, such as the release and fingerprints. `NO_ORIGIN` if there is no link,
+   * or if flags change the run.
+   */
   readonly origin: LinkOrigin;
   readonly droppedSecrets?: readonly string[] | undefined;
   /** The step of the course that the scenario's link names. */
@@ -81,11 +84,14 @@ export interface LoadedScenario {
 }
 
 const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN };
-/** The flags that change what happens in a run. Without them, a run is the same as its link's for as long as it lasts. */
+/** The flags that change what happens in a run. With any of them, the run is no longer compared with the fingerprints in its link. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
 interface LoadOptions {
-  /** If true, a link with `break` loads the run without that rule, before flags are applied. By default it loads the link's saved scenario. */
+  /**
+   * If true, and the link's `break` parameter names a protocol rule, that rule is switched off before flags are applied. By default the
+   * link's scenario is loaded as saved.
+   */
   readonly breaksRule?: boolean;
   /** The ids of the checks that judge the run when `--nemesis` is given. */
   readonly checks?: readonly string[] | undefined;
@@ -121,7 +127,10 @@ export async function loadScenario(
   return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
 }
 
-/** For a link with `break`, switches that rule off: in the link's own run if the rule concerns it, and otherwise in the rule's story. */
+/**
+ * If a link's `break` parameter names a protocol rule, switches that rule off: in the link's own scenario if the rule concerns it, and
+ * otherwise in the rule's story.
+ */
 function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenario> {
   const rule = GUARDED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
@@ -132,7 +141,7 @@ function withoutBrokenRule(source: LoadedScenario, io: Io): Result<LoadedScenari
   return ok({ ...source, scenario: sides.value.broken, origin: NO_ORIGIN });
 }
 
-/** Converts the scenario to the timers that `--timers` names. */
+/** Converts the scenario to the set of timeouts and intervals that `--timers` names: production or fast. */
 function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScenario> {
   const given = args.value('--timers');
   if (given === null) return ok(source);

@@ -4,7 +4,8 @@ import { figureOf } from '../model/figures.ts';
 
 /**
  * The metrics that `compare` prints without `--all`: their paths in the report, and their labels. `$1` is the id in the path. A report's
- * latencies leave out writes that still wait, and its lag is sampled, so those come from the engine's table of figures instead.
+ * latencies leave out writes that still wait, and its lag is sampled, so the rows with a third item use the engine's own measurement
+ * instead.
  */
 const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],

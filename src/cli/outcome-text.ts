@@ -12,7 +12,7 @@ import { formatStatement, formatCauseChain } from '../model/words/statement.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import { formatTable } from './table.ts';
 
-/** Formats the engine's outcome and effects as text. Nothing here judges a run. */
+/** Formats a run's outcome, and the differences between two runs, as text. Whether a run is ok is decided by the engine, not here. */
 
 const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
@@ -43,7 +43,10 @@ export function outcomeText(outcome: Outcome): string {
   return `${formatTable(rows)}\n${resultLine(outcome)}`;
 }
 
-/** Formats each wait with its chain of causes. Several views or readers with the same root cause are listed once. */
+/**
+ * Formats what is still waiting at the end of a run, each with its chain of causes. Several views or read clients with the same root cause
+ * are listed once.
+ */
 function waitLines(outcome: Outcome): string[] {
   const all = waitsOf(outcome);
   const isAlike = (a: Wait, b: Wait) => a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
@@ -131,8 +134,8 @@ function keysOf(gap: Gap): string {
 }
 
 /**
- * Describes the oldest gap in service that is still open when the run ends. A gap younger than an election timeout does not change the
- * result.
+ * Describes the oldest outage that is still going on when the run ends. An outage younger than an election timeout does not change the
+ * run's result.
  */
 function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);

@@ -90,7 +90,7 @@ export function reportText(report: Report): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-/** Formats two tables: what each reader got, and how its reads were served and at what cost. */
+/** Formats two tables about the read clients: what each got, and how its reads were served and at what cost. */
 function readersText(readers: readonly ReaderReport[]): string[] {
   const time = (ms?: number) => (ms === undefined ? '—' : formatMs(ms));
   const got = readers.map(

@@ -14,7 +14,7 @@ import type { Io } from './io.ts';
 import type { HeadlessEngine, CliDependencies } from './dependencies.ts';
 import { ProgressLine } from './progress-line.ts';
 
-/** How many queue items the engine runs between two progress updates: a few tens of milliseconds of work. */
+/** How many simulation events the engine runs between two progress updates: a few tens of milliseconds of work. */
 const SLICE_ITEMS = 20_000;
 
 export interface RunScenarioOptions {
@@ -23,7 +23,10 @@ export interface RunScenarioOptions {
   readonly checks?: readonly string[] | undefined;
   /** The origin of the link that the run came from. A note is printed if the link's sender saw a different run. */
   readonly origin?: LinkOrigin;
-  /** True for a run with random faults from the nemesis. As in a sweep, any of its commands may then be impossible without being an error. */
+  /**
+   * True for a run with random faults from `--nemesis`. As in a sweep, the engine may then refuse any of the run's commands without that
+   * being an error.
+   */
   readonly isTrial?: boolean | undefined;
   /** Called with the engine before the run starts. */
   readonly atStart?: (engine: HeadlessEngine) => void;

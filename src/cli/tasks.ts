@@ -23,7 +23,7 @@ export interface FuzzTask {
   readonly off: readonly RuleId[];
 }
 
-/** A task that runs a rule's story once, and stops early if one of the `wanted` checks is violated. */
+/** A task that runs the story of a protocol rule once, and stops early if one of the `wanted` checks is violated. */
 export interface ExhibitTask {
   readonly kind: 'exhibit';
   readonly scenario: ScenarioDoc;
@@ -58,7 +58,7 @@ export interface RaftBenchTask {
 /** The result of one seed of a sweep. An error means that the cluster cannot be built. */
 export type SweepAnswer = Result<Trial>;
 
-/** The result of an exhibit task, with the ids of the violated checks. */
+/** The result of one run for the `exhibit` command, with the ids of the violated checks. */
 export type ExhibitAnswer = Result<ExhibitResult>;
 
 /** A piece of long work that a worker thread can do. Tasks and their results are plain data. */

@@ -94,7 +94,7 @@ async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<
   );
 }
 
-/** Reads the plan of `vary`. A link to the page's Trade-off supplies the defaults of the flags. */
+/** Parses the arguments of `vary`. A link to the page's Trade-off chart supplies the defaults of the flags. */
 async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
   const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;

@@ -6,7 +6,7 @@ import { SQL_HISTORY_START } from '../model/sql-history.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { Table } from '../model/table-row.ts';
 
-/** The most rows that a query returns. Nobody reads more, and a query without LIMIT would fill the page. */
+/** The most rows that a query returns, so that a query without LIMIT does not fill the page. */
 export const ROWS_MAX = 200;
 
 /**

@@ -22,14 +22,14 @@ export interface FaultKind {
   readonly about: string;
   /** The real-world source for this kind of fault, such as a Jepsen file or an upstream issue. */
   readonly source: string;
-  /** True if no protocol is meant to withstand this fault. The nemesis then never picks it. */
+  /** True if no protocol is meant to withstand this fault. Random fault injection (the nemesis) then never picks it. */
   readonly breaksPromises?: true;
   readonly params: readonly FaultParam[];
   /** Example parameters for the fault, suitable for a menu. */
   readonly example: FaultParams;
   /** Validates the parameters, and returns them with defaults filled in and durations in µs. */
   check(given: FaultParams): Result<FaultParams, RefusalStatement>;
-  /** Returns the statement that describes the fault, given checked parameters. */
+  /** Returns the message that describes the fault, as a message id with arguments. The parameters must have been checked. */
   says(params: FaultParams): FaultStatement;
   /** Returns the effects that hold while the fault lasts. Asserts that the parameters have been checked. */
   effects(params: FaultParams, world: FaultWorld): readonly Effect[];

@@ -119,7 +119,7 @@ test('a message of Open Protocol takes as many events as fit', () => {
       eventsMax,
       bytesMax,
     ).map(({ length }) => length);
-  // An event takes 100 bytes with its two lengths; the version and the record's overhead take 44.
+  // An event takes 100 bytes with its two length prefixes; a message's version and record overhead take another 44.
   expect([sizes(16, 244), sizes(16, 243), sizes(3, 9_999)]).toEqual([
     [2, 2, 1],
     [1, 1, 1, 1, 1],
@@ -140,7 +140,7 @@ test('a change goes to the partition that its rule names', () => {
   const update = change(after, before);
   expect(partitionOf(update, 'table', 3)).toBe(crc32('bankaccounts') % 3);
   expect(partitionOf(update, 'index-value', 3)).toBe(((crc32('bankaccounts') ^ crc32('id42')) >>> 0) % 3);
-  // The exported commit ts is 463267588009885752.
+  // In TiKV's timestamp format, this change's commit ts is 463267588009885752.
   expect(partitionOf(update, 'ts', 11)).toBe(5);
   expect(partitionOf(change(null, before), 'index-value', 3)).toBe(partitionOf(update, 'index-value', 3));
   expect(rawPartitionOf('test', 7)).toBe(murmur3('r\0\0\0test') % 7);
@@ -171,7 +171,7 @@ test('files lie where consumers look for them', () => {
 });
 
 test('the checksum of a schema is the one that TiCDC expects in its own tests', () => {
-  // The table of tiflow: pkg/sink/cloudstorage/table_definition_test.go, before and after it got default values.
+  // The test table from tiflow: pkg/sink/cloudstorage/table_definition_test.go, with and without default values.
   const columns = (defaults: readonly unknown[]) =>
     [
       ['Id', 'INT', '11', 'false', 'true'],

@@ -10,7 +10,7 @@ const POLYNOMIAL = 0xedb88320;
 
 /** Returns the partition to which a dispatcher sends a row change (tiflow: cdc/sink/dmlsink/mq/dispatcher/partition/). */
 export function partitionOf(change: RowChange, dispatcher: Dispatcher, partitions: number): number {
-  // The exported timestamp is beyond the safe integers, so it is divided digit by digit.
+  // In TiKV's format the timestamp is beyond JavaScript's safe integers, so it is divided digit by digit.
   if (dispatcher === 'ts')
     return wireTs(change.commitTs)
       .split('')

@@ -52,8 +52,8 @@ export function parsePlanOption(imported: ImportedCluster, text: string, option:
 }
 
 /**
- * Builds the report of `inspect`, and fails if nothing could be read. With a plan, the only other facts are those already broken or at
- * risk.
+ * Builds the report of `inspect`. Without a plan, it fails if nothing could be read. With one, it has the plan's facts and, of the
+ * cluster's, only what is already broken or at risk.
  */
 export function inspectReport(
   imported: ImportedCluster,

@@ -69,26 +69,26 @@ export interface SweepFindings {
 /** What `sweep --json` prints. */
 export interface SweepReport extends SweepFindings {
   readonly scenario: string;
-  /** The timers that the runs used. Absent in a report that is merged from shards of an earlier version. */
+  /** Which set of timeouts and intervals the runs used. Absent in a report that is merged from shards of an earlier version. */
   readonly timers?: TimersReport | undefined;
   readonly nemesis: boolean;
   readonly mix: boolean;
   /** True if none of the seeds that were run has failed. */
   readonly ok: boolean;
-  /** The number of seeds that have no entry in `notJudged`. */
+  /** The number of seeds on which the checks reached a verdict: those with no entry in `notJudged`. */
   readonly judged: number;
   readonly coverage: SweepCoverage;
 }
 
 /**
- * The `notJudged` reasons for which a run proves nothing. A run that was only too short, or whose check gave up on a key, still proves
- * something.
+ * The reasons for a missing verdict that mean a run proves nothing. A run that was only too short, or whose check gave up on a key, still
+ * proves something.
  */
 const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
 
 /**
- * True if every seed of a whole sweep went unjudged for a reason in `VOID`. Always false for a shard, which says nothing about the other
- * shards.
+ * True if no seed of a whole sweep proves anything: each lacks a verdict for a reason in `VOID`. Always false for a shard, which says
+ * nothing about the other shards.
  */
 export function provesNothing({ seeds, notJudged, coverage }: SweepReport): boolean {
   const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
@@ -151,7 +151,8 @@ export class SweepTotals {
       notJudged: bySeed(this.notJudged),
       refused: bySeed(this.refused),
       deeds: byName(actions),
-      // The agent counters are not sorted by name: every seed has all of them, already ordered with causes before effects.
+      // The counters about follower replication's agents are not sorted by name: every seed has all of them, already ordered with causes
+      // before effects.
       agents: Object.fromEntries(agents),
       paths: byName(paths),
       coverage,

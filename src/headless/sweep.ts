@@ -34,7 +34,7 @@ export interface SweepTask {
   readonly mix?: boolean;
   /** The ids of the checks to run; all checks when absent. */
   readonly checks?: readonly string[] | undefined;
-  /** True if a failing scenario should be shrunk to a minimal one. */
+  /** True if a failing scenario should be reduced to a few commands that still cause the failure. */
   readonly shrink: boolean;
 }
 

@@ -10,8 +10,8 @@ import { checkFaults } from './commands.ts';
 import { baseOf } from './link-base.ts';
 
 /**
- * Plans a trade-off and validates the fault parameters of each run, which may have been varied. `planVary` cannot, as it does not know the
- * fault kinds.
+ * Plans the runs that vary one setting, and validates each run's fault parameters, which may be what is varied. `planVary` cannot, as it
+ * does not know the fault kinds.
  */
 export function checkedVaryPlan(
   scenario: ScenarioDoc,

@@ -95,7 +95,10 @@ test('encodeLink names the release only when asked', async () => {
   );
 });
 
-/** The link parameters that are not part of a viewpoint: they belong to the run, its sender or a step of the course. */
+/**
+ * The link parameters that do not say what the page shows first (time, selection, tool): they belong to the run, its sender or a step of
+ * the course.
+ */
 const NOT_OF_A_VIEW = ['question', 'r', 'fp'];
 const VIEW_PARAMS = [
   't=1.5s',

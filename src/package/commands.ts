@@ -49,7 +49,10 @@ export type Scenario = string | object;
 
 /** Changes to a scenario, equivalent to the flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
 export interface Overrides extends Partial<VariantChanges> {
-  /** The timers to switch to. They are applied first, so the times in the other overrides are not rescaled. */
+  /**
+   * The set of timeouts and intervals to switch to: production or fast. It is applied first, so the times in the other overrides are not
+   * rescaled.
+   */
   readonly timers?: TimersName;
   readonly until?: Time;
 }
@@ -70,7 +73,7 @@ export interface VaryOptions extends Overrides {
   readonly over?: readonly string[];
   /** The alternative configuration to run at each value, written like `b` of {@link compare}. */
   readonly against?: Partial<VariantChanges> | string;
-  /** The URL that each point's link begins with. */
+  /** The URL that the link to each value's run begins with. */
   readonly base?: string;
 }
 
@@ -81,7 +84,7 @@ export interface SweepOptions extends Overrides {
   readonly nemesis?: boolean;
   /** Replaces the scenario's commands with random actions in random order. */
   readonly mix?: boolean;
-  /** Shrinks each failing scenario to a minimal one. */
+  /** Reduces each failing scenario to a few commands that still cause the failure. */
   readonly shrink?: boolean;
   /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[];
@@ -124,7 +127,7 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
   return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
 }
 
-/** Runs a scenario once for each value of a setting, beside its alternative. */
+/** Runs a scenario once for each value of a setting, and likewise the alternative configuration that it is compared with, if any. */
 export async function vary(scenario: Scenario, options: VaryOptions = {}): Promise<Result<VaryReport>> {
   const given = readArgument('options', shape.varyOptions, withoutUndefined(options));
   if (!given.ok) return given;
@@ -169,7 +172,10 @@ export async function sweep(scenario: Scenario, options: SweepOptions): Promise<
   return ok(sweepReport(plan, totals, RELEASE));
 }
 
-/** Runs one to four layouts against every failure that they can have. Each is the id of a preset, or a scenario whose cluster is taken. */
+/**
+ * Runs one to four cluster layouts against every failure that they can have. Each is the id of a preset, or a scenario whose cluster is
+ * taken.
+ */
 export async function layouts(
   given: readonly Scenario[] = DEFAULT_PRESETS,
   options: LayoutsOptions = {},
@@ -206,7 +212,10 @@ export async function layouts(
   return ok(await results.report(baseOf(base)));
 }
 
-/** Returns the scenario on production timers or on the stories' fast timers, with the times of its script scaled tenfold to match. */
+/**
+ * Returns the scenario with production timeouts and intervals or with the stories' fast ones, and the times of its script scaled tenfold to
+ * match.
+ */
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
   const name = readArgument('timers', shape.timersName, timers);
   if (!name.ok) return name;

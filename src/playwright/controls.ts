@@ -38,14 +38,14 @@ export class Controls {
     });
   }
 
-  /** Leaves an open lesson for the full story view, because a lesson has no verb buttons and its stage ignores clicks. */
+  /** Leaves an open lesson for the full story view, because a lesson has no action buttons and its cluster drawing ignores clicks. */
   async showEverything(): Promise<void> {
     if ((await this.page.locator('[data-lesson]').count()) === 0) return;
     await this.raftide.show({ look: 'story' });
     await this.settle();
   }
 
-  /** Presses a lesson's Next or Back button, and waits until the lesson has reached and drawn its stop. */
+  /** Presses a lesson's Next or Back button, and waits until the lesson has paused at its next or previous caption and drawn it. */
   async turn(step: 'next' | 'back'): Promise<void> {
     const button = this.page.locator(step === 'next' ? '[data-lesson-go]' : '[data-lesson-back]');
     if ((await button.count()) === 0)
@@ -55,11 +55,11 @@ export class Controls {
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
     await this.rest();
-    // Skip a question: it is not a stop, so a script that counts its calls need not know of it.
+    // Skip a lesson's question screen, so that a script that counts its calls of `next` need not know of it.
     if ((await this.page.locator('[data-lesson][data-question]').count()) > 0) await this.turn(step);
   }
 
-  /** Returns the buttons of a lesson's Your turn, once the engine has determined which are enabled. */
+  /** Returns the buttons of a lesson's Your turn, where the user acts, once the engine has determined which are enabled. */
   async switches(step: string): Promise<Pick<ActionControl, 'element' | 'words'>[]> {
     await this.raftide.sentence();
     await this.rest();
@@ -72,8 +72,8 @@ export class Controls {
   }
 
   /**
-   * Opens the Messages tool, by the sentence's button if there is one. Returns the labels of the flow's arrows, or null if no flow is
-   * shown.
+   * Opens the Messages tool, by the button beside the narration if there is one. Returns the labels of the arrows in its message flow
+   * diagram, or null if no such diagram is shown.
    */
   async openFlow(): Promise<string[] | null> {
     const offer = this.page.locator('[data-flow-offer]');
@@ -105,7 +105,10 @@ export class Controls {
     await this.click('why', button);
   }
 
-  /** Presses a Your turn button. Waits until the run plays, which shows that the page has handled the press, and then pauses it. */
+  /**
+   * Presses a button of a lesson's Your turn. Waits until the run plays, which shows that the page has handled the press, and then pauses
+   * it.
+   */
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
     await this.click(step, button);
@@ -137,7 +140,10 @@ export class Controls {
     await this.settle();
   }
 
-  /** Selects a verb's target. One that this view does not draw, such as a Region under a board, is selected without a click. */
+  /**
+   * Selects the entity that an action button will act on. An entity that the current view does not draw is selected through the API instead
+   * of by a click.
+   */
   async selectTarget(step: string, ref: EntityRef): Promise<void> {
     const isHidden = (await this.drawnAs(ref)) === undefined && (await this.raftide.inspect(ref)) !== null;
     await (isHidden ? this.raftide.select(ref) : this.select(step, ref));
@@ -182,7 +188,7 @@ export class Controls {
       .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['verb'] ?? ''));
   }
 
-  /** Finds a verb's button, or else its item in the More menu, which then stays open. Null if there is neither. */
+  /** Finds an action's button, or else its item in the More menu, which then stays open. Null if there is neither. */
   async verb(step: string, id: string): Promise<ActionControl | null> {
     const element = this.page.locator(
       `[data-verb=${JSON.stringify(id)}], [data-more-verb=${JSON.stringify(id)}]`,
@@ -194,7 +200,7 @@ export class Controls {
     }
     if ((await element.count()) === 0) return null;
     const { why, action } = await element.evaluate((button: HTMLElement) => ({
-      // A verb that first goes back in time has no action yet, but can still be clicked.
+      // A button that first goes back in time has no action yet, but can still be clicked.
       why: button.ariaDisabled === 'true' ? button.title : '',
       action: button.dataset['action'] ?? 'null',
     }));
@@ -301,7 +307,7 @@ export class Controls {
   }
 
   /**
-   * Returns the other references under which the stage may draw an entity: a capture as its process, a store by its id, and a narrow Region
+   * Returns the other references under which the page may draw an entity: a capture as its process, a store by its id, and a narrow Region
    * only as its replicas.
    */
   private async standIns(ref: EntityRef): Promise<readonly EntityRef[]> {

@@ -82,7 +82,7 @@ export class Demo {
     await this.controls.settle();
   }
 
-  /** Shows your text in place of the page's sentence, until the next action or `null`, and leaves time to read it. */
+  /** Shows your text in place of the page's narration, until the next action or `null`, and leaves time to read it. */
   async caption(words: string | null): Promise<void> {
     const shown = await this.raftide.show({ caption: words });
     if (!shown.ok) throw new DemoError(shown.error);
@@ -147,8 +147,8 @@ export class Demo {
   }
 
   /**
-   * Clicks any verb by its id, such as `slow-view` or `roll-back`, after selecting `ref`. For a verb with a lasting effect, a second click
-   * undoes it.
+   * Clicks any action button by its id, such as `slow-view` or `roll-back`, after selecting `ref`. For an action with a lasting effect, a
+   * second click undoes it.
    */
   verb(id: string, options?: ActionOptions): Promise<string>;
   verb(id: string, ref: EntityRef | undefined, options?: ActionOptions): Promise<string>;
@@ -168,7 +168,7 @@ export class Demo {
     return this.presenter.clickVerb(step, id, [], null, { ...second, ...options });
   }
 
-  /** Pauses the run, and returns the Raft messages that the stage draws. Each `ref` can be given to `select` and `choose`. */
+  /** Pauses the run, and returns the Raft messages that the page draws. Each `ref` can be given to `select` and `choose`. */
   async messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
     await this.raftide.pause();
     await this.controls.showEverything();
@@ -206,7 +206,7 @@ export class Demo {
     return this.presenter.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
   }
 
-  /** Clicks an entity on the stage, such as `region:3` or `store:1`. */
+  /** Clicks an entity in the drawing of the cluster, such as `region:3` or `store:1`. */
   async select(ref: EntityRef): Promise<void> {
     await this.controls.showEverything();
     await this.controls.select('select', ref);
@@ -232,7 +232,10 @@ export class Demo {
     return must(table, 'the table of a range');
   }
 
-  /** Opens the Messages tool on the last action's flow, and returns its arrows, such as `'PD → Store 1: split'`. Null if there is no flow. */
+  /**
+   * Opens the diagram of the messages that the last action caused, and returns its arrows, such as `'PD → Store 1: split'`. Null if there
+   * is no such diagram.
+   */
   async flow(): Promise<string[] | null> {
     await this.raftide.pause();
     await this.controls.showEverything();
@@ -241,7 +244,7 @@ export class Demo {
 
   /* ---- lessons: each move returns the page's sentence -------------------------------------------------- */
 
-  /** Presses a lesson's Next button, and waits at the next stop, which may be the first of the next step. */
+  /** Presses a lesson's Next button, and waits until the lesson pauses again, which may be at the start of the next lesson. */
   async next(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('next');
@@ -257,8 +260,8 @@ export class Demo {
   }
 
   /**
-   * Presses the Your turn button whose label matches `words`, or "Start again", and pauses there. `play` and `waitFor` then stay in the
-   * lesson.
+   * In a lesson's Your turn, presses the button whose label matches `words`, or "Start again", and pauses the run. `play` and `waitFor`
+   * then stay in the lesson.
    */
   async press(words: string | RegExp): Promise<string> {
     if (typeof words !== 'string' && !(words instanceof RegExp))
@@ -283,7 +286,7 @@ export class Demo {
     return this.sentence();
   }
 
-  /** True if no stop follows, in this lesson or in a later step of its path. */
+  /** True if the lesson is at its last pause and no later lesson follows in its series. */
   async isAtLastStop(): Promise<boolean> {
     // The page may still be looking for the event of the next caption.
     await this.page
@@ -292,7 +295,7 @@ export class Demo {
     return (await this.page.locator('[data-last-stop=false]').count()) === 0;
   }
 
-  /** Goes to a lesson's previous stop. */
+  /** Presses a lesson's Back button, and waits until the lesson has returned to its previous pause. */
   async back(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('back');
@@ -301,7 +304,10 @@ export class Demo {
 
   /* ---- trade-offs: each returns the page's sentence ---------------------------------------------------- */
 
-  /** Shows the story's own trade-off, or one given by the flags of `raftide vary`, and waits for all its points. */
+  /**
+   * Shows the chart of runs that vary one setting (the trade-off), and waits for all its points. The setting is the story's own, or is
+   * given by the flags of `raftide vary`.
+   */
   async vary(flags = ''): Promise<string> {
     if (typeof flags !== 'string')
       throw new DemoError(
@@ -313,7 +319,7 @@ export class Demo {
     return this.presenter.readSentence();
   }
 
-  /** Clicks a point of the trade-off chart, such as `'5ms'`, which opens that point's run on the stage. */
+  /** Clicks a point of the trade-off chart, such as `'5ms'`, which opens that point's run. */
   async point(value: string | number, line: CurveKind = 'own'): Promise<string> {
     await this.caption(null);
     await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
@@ -354,7 +360,7 @@ export class Demo {
     return this.presenter.playUntil(`waitFor ${JSON.stringify(condition)}`, condition);
   }
 
-  /** Plays until the page's sentence matches `words`, and returns the whole sentence. The run stops within a frame of the match. */
+  /** Plays until the page's narration matches `words`, and returns the whole sentence. The run stops shortly after the match. */
   async waitForSentence(words: string | RegExp): Promise<string> {
     await this.caption(null);
     const isThere = (text: string) =>

@@ -20,7 +20,10 @@ export interface DemoOptions extends Appearance, LaunchOptions {
   readonly pace?: number;
   /** The longest that one step may wait: in real time, or in the video's time while one is recorded. Default: `'2m'`. */
   readonly timeout?: string;
-  /** With `false`, every action pauses the run unless it says `wait: true`. Default: `true`. */
+  /**
+   * With `false`, the run stays paused after each action instead of playing to its outcome, unless the action says `wait: true`. Default:
+   * `true`.
+   */
   readonly wait?: boolean;
 }
 

@@ -19,8 +19,8 @@ export interface ActionOptions {
   /** By default the run plays until the page has measured what the action cost. With `false` it pauses at the action. */
   readonly wait?: boolean;
   /**
-   * Whether the story's later commands are kept. By default a click with the dock closed drops them, and any other action keeps them. With
-   * `true`, a click opens the dock first.
+   * Whether the story's later commands are kept. By default a click drops them while the tool panel (dock) is closed, and any other action
+   * keeps them. With `true`, a click opens that panel first.
    */
   readonly keepScript?: boolean;
 }
@@ -60,8 +60,8 @@ export class Presenter {
   }
 
   /**
-   * Clicks a verb's button, or its item under More. If that would not do what is `wanted`, it uses the context menu of the first of
-   * `things`.
+   * Clicks an action's button, or its item under More. If that would not do what is `wanted`, it uses the context menu of the first entity
+   * in `things`.
    */
   async clickVerb(
     step: string,
@@ -121,7 +121,7 @@ export class Presenter {
   ): Promise<string> {
     await this.offCamera(async () => {
       const at = await this.controls.command(step, gesture);
-      // With the dock closed, the click has started the run, which may have reached the script's next command.
+      // While the tool panel (dock) is closed, a click also starts the run, which may have reached the script's next command by now.
       await this.raftide.pause();
       await this.raftide.seek(at);
       if (keepScript === false) await this.dropCommandsAfter(step, at);

@@ -5,7 +5,10 @@ import { planVary } from '../scenario/trade-off/plan.ts';
 import { parseVary } from '../scenario/trade-off/request.ts';
 import { unwrapOrThrow } from './errors.ts';
 
-/** Adds the flags of a trade-off to a link. The page would only warn of bad flags, so they are checked here. */
+/**
+ * Adds flags of `raftide vary` to a link, so that it opens the trade-off chart. The page would only warn of bad flags, so they are checked
+ * here.
+ */
 export async function tradeOffLink(link: string, vary: string): Promise<string> {
   const { address } = unwrapOrThrow('vary', await readAddress(link));
   const scenario = must(scenarioAt(address), 'the run of a link');

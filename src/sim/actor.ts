@@ -45,7 +45,7 @@ export interface Actor {
   timer(timer: Timer, ctx: Context): void;
   /** Called when a `ctx.write` has reached the disk and would survive a crash. */
   written(work: Work, ctx: Context): void;
-  /** Called when a lane has finished the work of a `ctx.enqueue`. */
+  /** Called when a lane, a serial work queue of this process, has finished the work of a `ctx.enqueue`. */
   worked(lane: string, work: Work, ctx: Context): void;
   /**
    * Called when the connection to `peer` broke or did not open: the peer crashed, refused or was silent too long, or a packet was lost for
@@ -85,14 +85,14 @@ export interface Context {
    * order per lane. A `tag` such as `region:3` lets a fault stall only that tag's work; the order then holds per tag.
    */
   enqueue(lane: string, work: Work, costUs: number, tag?: string): void;
-  /** The rules by which active faults make this process refuse writes, the oldest fault first. */
+  /** How the active faults make this process refuse writes, the oldest fault first. */
   refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;
   /** Reports a client request to the service metrics. Unlike `trace`, it leaves no trace record. */
   report(event: RequestEvent): void;
-  /** The value of a limit in this run. */
+  /** Returns the value that one of the system's size limits has in this run, which a scenario may have lowered. */
   limit(id: LimitId): number;
-  /** True if `count` is at the limit or beyond it. If so, the limit's coverage point is counted. */
+  /** True if `count` is at the limit `id` or beyond it. If so, the coverage counter of that limit is incremented. */
   reaches(id: LimitId, count: number, region?: RegionId): boolean;
   /** Counts a coverage point for a rare case, unless `condition` is false. It leaves no trace record and changes nothing in the run. */
   sometimes(id: CoveragePointId, condition?: boolean, region?: RegionId): void;

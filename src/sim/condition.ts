@@ -88,8 +88,8 @@ export class FaultConditions {
   }
 
   /**
-   * Returns whether a whole lane is stalled, or only its work with `tag`; null if neither. A stall of `scan` also applies to the lanes
-   * `scan/0`, `scan/1` ….
+   * Returns whether a process's work queue (lane) is stalled as a whole, or only for its work with `tag`; null if neither. A stall of
+   * `scan` also applies to the lanes `scan/0`, `scan/1` ….
    */
   laneStall(process: ProcessId, lane: string, tag: string): 'lane' | 'tag' | null {
     let found: 'tag' | null = null;
@@ -104,7 +104,7 @@ export class FaultConditions {
     return found;
   }
 
-  /** Returns the extra time that faults add to each batch of a lane's work. */
+  /** Returns the extra time that faults add to each batch of work in a process's work queue (lane). */
   laneDelayUs(process: ProcessId, lane: string): number {
     let addUs = 0;
     for (const fault of this.faults)

@@ -5,7 +5,7 @@ import type { ConnectionDirection } from './network.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
-/* What the network would do with a message now. Nothing here changes the world, so frames may ask too. */
+/* Predicts what the network would do with a message now. Nothing here changes the simulation's state, so the display may ask too. */
 
 /** A message arrives, waits in its connection's backlog, or is lost for a reason. */
 export type DeliveryForecast = 'arrives' | 'waits' | MessageLossReason;

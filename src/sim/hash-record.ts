@@ -8,8 +8,8 @@ import type { TraceEvent } from '../model/trace.ts';
 const UNHASHED = new Map<string, 'record' | readonly string[]>(Object.entries(UNHASHED_TRACE_PARTS));
 
 /**
- * Hashes a trace record into the fingerprint: its time, its process, and its fields in the order in which they were written. Records and
- * fields that only explain are left out.
+ * Hashes a trace record into the run's fingerprint: its time, its process, and its fields in the order in which they were written. The
+ * records and fields in `UNHASHED_TRACE_PARTS` are left out.
  */
 export function hashTraceRecord(
   fingerprint: Fingerprint,

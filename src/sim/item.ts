@@ -49,7 +49,7 @@ export interface LocalItem {
   readonly to: ProcessId;
   readonly incarnation: number;
   readonly timer: Timer | null;
-  /** The lane's name for a lane item, or the peer's id for a connection item. */
+  /** The name of the work queue (lane) that has finished, or the peer's id if the event concerns a connection. */
   readonly name: string;
   readonly epoch: number;
 }

@@ -30,7 +30,7 @@ export class Mailbox {
   private aside: MailboxEntry[] = [];
   /** True while the first entry is in service, with its completion in the world's queue. */
   busy = false;
-  /** How many of the waiting entries share the fsync under way, or a delay that a slow lane has already taken. */
+  /** How many of the waiting entries share the current entry's fsync, or the extra delay that a fault has added to it. */
   batched = 0;
 
   /** The number of unfinished entries, including those set aside. */

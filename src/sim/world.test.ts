@@ -234,7 +234,7 @@ describe('processes', () => {
       world.write(b, toyMessage(2), 100);
       world.setTimer(b, 20 * MS, toyMessage(3));
     });
-    // One fsync takes between 300 µs and about 1 ms here.
+    // With this test's disk settings, one fsync takes between 300 µs and about 1 ms.
     while (toyActorOf(world, 'b').durable.length === 0) runTo(world, world.now + 10);
     world.external(() => {
       world.enqueue(world.process('b'), 'work', toyMessage(4), 5 * MS);

@@ -22,7 +22,7 @@ export const NOT_STARTED_ERROR = 'the worker could not be started';
 export const WORKER_ENDED_ERROR = 'the worker ended without a word';
 export const ENGINE_CLOSED_ERROR = 'the engine is closed';
 
-/** The engine's worker has failed, which is a bug in Raftide. `message` is the first line of the worker's error. */
+/** The engine's worker has failed, or was closed or restarted during a call. `message` is one line. */
 export class EngineCrash extends Error {
   override readonly name = 'EngineCrash';
 }

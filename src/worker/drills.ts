@@ -4,10 +4,10 @@ import type { DrillMethod, DisasterForecast, Rehearsal } from '../model/drill.ts
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
-/** How long a drill computes before it yields to the page's run. */
+/** How long the simulation of a disaster and its recovery computes before it yields to the page's run, in ms. */
 const SLICE_MS = 12;
 
-/** Computes a scenario's disaster drill in short time slices, between the frames of the page's run. */
+/** Computes what a disaster and each recovery method would cost in a scenario, in short time slices between the frames of the page's run. */
 export class DrillRunner {
   private readonly drill: Drill | null;
 

@@ -51,7 +51,7 @@ import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
 /** The number of queue items handled between two checks of the time budget: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
-/** Keyframes are sparse only while a seek's target is further away than this, because people mostly look around where they land. */
+/** A seek saves fewer keyframes while its target is further away than this, because people mostly look around where they land. */
 const NEAR_US = 5_000_000;
 
 /** Loads `readings.ts` on first use, since a story plays without inspections, reports or English text. */
@@ -310,7 +310,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       readings(),
       import('./log-lines.ts'),
     ]);
-    // A search matches a line by its process ids, and also by the page's spelling of names and timestamps.
+    // A search of the log matches both a line's raw text and its text with the page's display names and short timestamps.
     const inBothNames = (event: TraceEvent) =>
       `${describe(event)}\n${withShortTs(withDisplayNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);

@@ -18,7 +18,8 @@ export class PreviousRunCache {
     if (kept === null || at === 0 || !samePlain(kept.savedDoc, scenario)) return null;
     this.kept = null;
     kept.seek(Math.min(at, kept.newest));
-    // Forget what was computed beyond the playhead. Otherwise a click would count as being in the past, and discard the commands after it.
+    // Forget what was computed beyond the playhead. Otherwise the user's next action would count as a change of the past, and discard the
+    // commands after it.
     kept.cut();
     return kept;
   }

@@ -105,7 +105,10 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   impossible(actions: readonly Action[]): Promise<readonly (RefusalStatement | null)[]>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
-  /** Returns the transactions that the stage shows, up to time `now`. `followed` names the one to follow, by its name or start ts. */
+  /**
+   * Returns the timelines of the transactions that the page draws, up to time `now`. `followed` names the one to follow, by its name or
+   * start ts.
+   */
   transactions(now: SimTime, followed: string | null): Promise<readonly TxnTimeline[]>;
   /** Returns the lines of the page's log: all of them or, if `isFolded`, the notable ones with repeats merged. */
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
@@ -123,8 +126,9 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    */
   delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
-   * Runs an experiment towards `until` for about `budgetMs`, and returns its metrics at `now`. Calling again with the same `spec` continues
-   * it. After the experiment closes, its run is followed for `followsUs` more. Null if the run no longer has the commands in `spec`.
+   * Runs the scenario with and without the commands in `spec` (an experiment) towards `until` for about `budgetMs`, and returns the metrics
+   * at `now`. Calling again with the same `spec` continues it. After the experiment closes, its run is followed for `followsUs` more. Null
+   * if the run no longer has those commands.
    */
   experiment(
     spec: ExperimentSpec,
@@ -160,13 +164,13 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    */
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
   /**
-   * Finds why a run fails without a rule, independently of the loaded run. Works for about `budgetMs`; call again while it returns a
-   * number, the fraction done.
+   * Finds why a run fails when a protocol rule is switched off, independently of the loaded run. Works for about `budgetMs`; call again
+   * while it returns a number, the fraction done.
    */
   findFork(failure: Failure, budgetMs: number): Promise<Fork | number>;
   /**
-   * Finds which missing rule breaks a run or, with a rule `given`, what breaks in spite of that rule. Call again while it returns a number,
-   * the fraction done.
+   * Finds which missing protocol rule makes a run fail or, with a rule `given`, what fails in spite of that rule. Call again while it
+   * returns a number, the fraction done.
    */
   findRule(scenario: ScenarioDoc, given: string | null, budgetMs: number): Promise<RuleVerdict | number>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
@@ -243,7 +247,7 @@ export interface RunUntilReply<F = Frame, M = readonly MarkRow[]> extends Advanc
   readonly met: string | null;
 }
 
-/** An engine borrowed from `Spares`, to compute a run other than the open one. */
+/** An engine borrowed from `SpareEnginePool`, to compute a run other than the open one. */
 export type SpareEngine = Pick<
   EngineCalls,
   | 'prepare'

@@ -2,7 +2,7 @@ import { fail } from '../base/result.ts';
 import { ENGINE_CLOSED_ERROR, EngineCrash, type EngineClient } from './client.ts';
 import type { SpareEngine } from './protocol.ts';
 
-/** The most idle workers that are kept: enough for the two runs, with and without the rule, that show a broken rule. */
+/** The most idle workers that are kept: enough to run a scenario with and without a protocol rule side by side. */
 const RESTING_MAX = 2;
 
 /** A pool that lends engines for runs other than the open one. A returned worker is kept, because a new one must compile the engine again. */

@@ -4,12 +4,12 @@
  */
 export type ActionCost = 'nothing' | 'delivery' | 'writes';
 
-/** Test actions by cost and story, written as for `--do`. */
+/** The actions that `bench blame` tests, by their known cost and by story, written as for `--do`. */
 export type BlameCases = Readonly<Record<ActionCost, Readonly<Record<string, readonly string[]>>>>;
 
 /**
- * Test actions that are judged as the page judges a click: until the run has settled, for 8 s at most. They fall in calm periods, in
- * elections, and in lock conflicts.
+ * Actions that `bench blame` judges as the page judges a user's click: by comparing the runs with and without it until they have settled,
+ * for 8 s at most. They fall in calm periods, in elections, and in lock conflicts.
  */
 export const CLICK_CASES: BlameCases = {
   nothing: {

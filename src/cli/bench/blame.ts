@@ -23,7 +23,7 @@ interface BlameCase {
   readonly story: string;
   readonly do: string;
   readonly costs: ActionCost;
-  /** The length of the compared window in seconds; null for a case that is judged as a click. */
+  /** For how many seconds the runs with and without the action are compared. Null to compare them as the page does after a click. */
   readonly windowS: number | null;
 }
 

@@ -15,7 +15,7 @@ import { readJobs } from '../seeds.ts';
 import { median } from './stats.ts';
 import { groupDigits } from '../table.ts';
 
-/** The ids of the rules that are on by default and that a check guards. */
+/** The ids of the protocol rules that are on by default and whose absence a check should detect. */
 const GUARDED = RULES.filter(({ initially, guards }) => initially === 'on' && guards.length > 0).map(
   ({ id }) => id,
 );
@@ -27,7 +27,7 @@ interface Row {
   readonly events: number;
   readonly found: {
     readonly check: string;
-    /** True if the violated check is one of those that guard the rule. */
+    /** True if the violated check is one of those that are meant to detect the rule's absence. */
     readonly guard: boolean;
     readonly base: string;
     readonly steps: number;

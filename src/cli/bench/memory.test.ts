@@ -3,8 +3,8 @@ import { partOf } from '../../../tests/matrix.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { extremeScenario, measureMemory, SEARCH_BUDGET_BYTES } from './memory.ts';
 
-// The seeds are the worst that `raftide bench memory` found. The margin is needed because a run stops only after the item that exceeded the
-// budget, and compiled code is on the heap too.
+// These seeds used the most memory in `raftide bench memory`. The margin is needed because a run stops only after the event that exceeded
+// its memory budget, and compiled code is on the heap too.
 test.each(partOf([27, 24, 61, 48, 67, 2, 69, 10, 66, 44]))(
   'the extreme document %i holds no more than it counts, and stays within its budget @full',
   (seed) => {

@@ -30,7 +30,7 @@ export const OVERHEAD_GOAL_PERCENT = 10;
 
 /** When the load starts. By then every Region is subscribed, so that each write is captured. */
 const START_US = US_PER_S;
-/** The start of the load that is left out of a sample, because all threads begin at the same instant. */
+/** The length of the load's warm-up, which is not measured because all client threads begin at the same instant. */
 const WARM_UP_US = 50 * US_PER_MS;
 
 export interface OverheadSetup {
@@ -79,8 +79,8 @@ export function overheadScenario(
 }
 
 /**
- * Measures throughput and latency in a short run without checks. It computes exact quantiles, because a report's are rounded by as much as
- * the small costs add.
+ * Measures throughput and latency in a short run without checks. It computes exact quantiles, because the rounding in a report's quantiles
+ * is as large as the overhead being measured.
  */
 export function sampleOverhead(
   setup: OverheadSetup,

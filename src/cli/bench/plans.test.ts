@@ -3,8 +3,8 @@ import { partOf } from '../../../tests/matrix.ts';
 import { measurePlanAccuracy, areMovesInPlannedRange, areMovesWithinATenth } from './plans.ts';
 
 /**
- * Compares plans with their rehearsals, whose simulated PD shares only the fitting of replicas to rules with the planner. The seed chooses
- * the kind of change; `bench plans` tries larger clusters.
+ * Compares the predictions of a cluster change plan with a simulation of that change (its rehearsal). The simulated PD shares only the
+ * fitting of replicas to rules with the planner. The seed chooses the kind of change; `bench plans` tries larger clusters.
  */
 test.each([
   [10, 0],

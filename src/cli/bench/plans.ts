@@ -23,13 +23,16 @@ const SIZES = [10, 20, 50, 100, 200]
 /** The number of Regions for each further seed, with which each kind of change is tried on unhealthy and unequal clusters. */
 const UNEVEN_SIZES = [30, 100, 200].flatMap((size) => Array.from({ length: 9 }, () => size));
 
-/** The allowance for what the rehearsal's clients have written, which snapshots also carry and no plan counts. */
+/**
+ * An allowance, in MiB, for data that clients write while a planned change is simulated. Snapshots carry that data too, but no plan counts
+ * it.
+ */
 const OWN_WRITES_MIB = 1;
 
 export interface PlanAccuracy {
   readonly change: string;
   readonly state: string;
-  /** The state in which the plan expects its rehearsal to end. */
+  /** The state in which the simulation of the planned change should end, according to the plan. */
   readonly expected: 'done' | 'stalled';
   /** How many replicas the plan copies or removes. `range` is the plan's own lower and upper bound, since PD chooses some moves at random. */
   readonly planned: number;
@@ -37,13 +40,19 @@ export interface PlanAccuracy {
   readonly rehearsed: number;
   readonly leastS: number;
   readonly tookS: number;
-  /** The rehearsal's bytes between zones, as a share of the plan's "up to" bound. Null if the plan gives no such bound. */
+  /**
+   * The bytes sent between zones while the change was simulated, as a share of the plan's upper bound. Null if the plan gives no such
+   * bound.
+   */
   readonly ofMostTraffic: number | null;
-  /** The most Regions, at any moment of the rehearsal, that a zone's loss would stop beyond those that the plan predicts. */
+  /**
+   * How many more Regions than the plan predicts would be stopped by the loss of a zone, at the worst sampled moment of the simulated
+   * change.
+   */
   readonly unforeseen: number;
 }
 
-/** Plans a random change to a random cluster, runs its rehearsal, and returns how the two compare. */
+/** Plans a random change to a random cluster, simulates the change, and returns how plan and simulation compare. */
 export function measurePlanAccuracy(regions: number, seed: number, isUneven = false): PlanAccuracy {
   const { text, plan: change } = randomChange(regions, seed, isUneven);
   const imported = importCluster([readText('random', text)]);
@@ -116,7 +125,7 @@ export function areMovesInPlannedRange({ range, rehearsed }: PlanAccuracy): bool
   return rehearsed >= range[0] && rehearsed <= range[1];
 }
 
-/** `bench plans`: compares plans with their rehearsals. Prints one line on stderr for each cluster. */
+/** `bench plans`: compares the plans of cluster changes with simulations of those changes. Prints one line on stderr for each cluster. */
 export function benchPlans(io: Io): readonly BenchFigure[] {
   const all = [...SIZES, ...UNEVEN_SIZES].map((regions, seed) => {
     const isUneven = seed >= SIZES.length;

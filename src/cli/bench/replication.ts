@@ -96,7 +96,7 @@ interface Row {
   readonly copiesBefore: number;
   readonly saved: number;
   readonly expected: number;
-  /** The share saved of all bytes between zones, including responses, headers and client traffic. */
+  /** The share of all bytes between zones that follower replication saves, including responses, headers and client traffic. */
   readonly savedOfAll: number;
   readonly writeP50Ratio: number;
   readonly writeP99Ratio: number;

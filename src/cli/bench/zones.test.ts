@@ -6,7 +6,7 @@ test('a table in the store costs no messages and is never behind; one in each pe
   const inStore = measureZones('store', 8, { createEngine });
   expect(inStore).toMatchObject({ ok: true, value: { messages: 0, afterSplitS: 0, afterMergeS: 0 } });
   const inPeer = measureZones('peer', 8, { createEngine });
-  // 45 messages: nine Regions after the split, on five stores. PD is asked every minute.
+  // A refresh of zones takes 45 messages: nine Regions after the split, on five stores. Stores ask PD for zones every minute.
   expect(inPeer).toMatchObject({ ok: true, value: { messages: 45, afterMergeS: 0 } });
   if (!inPeer.ok) return;
   expect(inPeer.value.afterSplitS).toBeGreaterThan(50);

@@ -19,8 +19,8 @@ const HOMES: readonly Home[] = ['store', 'peer'];
 const SIZES: readonly number[] = [100, 1_000];
 
 /**
- * When the cluster is at rest. Stores ask PD for zones at their start and then every minute: the first refresh is over by this time, and
- * the second comes after it.
+ * The time by which the cluster is at rest. Stores ask PD for zones at their start and then every minute: the first refresh is over by this
+ * time, and the second comes after it.
  */
 const CALM_US = 3 * US_PER_S;
 const SPLIT_US = 5 * US_PER_S;
@@ -102,7 +102,7 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
   return blind;
 }
 
-/** Measures one place for the table of zones (`home`), in a cluster of this many Regions. */
+/** Measures the cost of keeping the table of zones in each store or in each peer (`home`), in a cluster of this many Regions. */
 export function measureZones(
   home: Home,
   regions: number,

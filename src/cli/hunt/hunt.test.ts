@@ -7,7 +7,7 @@ import { cli } from '../testing.ts';
 import { Rng } from '../../base/rng.ts';
 
 const RULE = 'R-FLUSH-LEADER';
-/** A budget so small that the hunt for a noticeable violation (the harm) gets only one trial. */
+/** A search budget so small that the hunt's second phase, which looks for a violation that a user would notice, gets only one trial. */
 const SHORT = ['--budget', '4'];
 
 test('a find exits with 1, and its link fails the same check', async () => {

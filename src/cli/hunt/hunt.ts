@@ -196,7 +196,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
 }
 
 async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): Promise<Result<HuntPlan>> {
-  // For a hunt, --seed chooses the series of trials, and the scenario keeps its own seed.
+  // For a hunt, --seed chooses the series of random runs to try, and the scenario keeps its own seed.
   const source = await loadScenario(word, withoutFlag(args, '--seed'), io);
   if (!source.ok) return source;
   const { scenario, viewpoint } = source.value;
@@ -241,7 +241,7 @@ function readGoal(text: string | null): Result<RunCondition> {
   const goal = text === null ? DEFAULT_PLAN.goal : conditionOf(text);
   if (goal?.on === 'lag' && goal.aboveMs * US_PER_MS >= LIMITS.untilUs)
     return fail('--goal: expected a lag below 1h, since no run is longer');
-  // A caption cannot be a goal, because trials have no captions.
+  // A story's caption cannot be the goal of a search, because the runs that it tries have no captions.
   if (goal !== null && goal.on !== 'caption') return ok(goal);
   return fail(
     `--goal: expected violation, 'lag checkpoint|resolved-ts|write 30s', 'log WORDS' or 'leader region=3', got ${JSON.stringify(text)}`,

@@ -30,15 +30,18 @@ interface FailureSummary extends Pick<FailingTrial, 'trial' | 'base' | 'control'
   readonly timers: TimersReport;
   readonly commands: readonly string[];
   readonly commandsBeforeShrinking: number;
-  /** The checks that the run violates by its end and that a client or a target's reader can see. Null if the hunt or that run stopped first. */
+  /**
+   * The checks that the failing run violates by its end, limited to those that a client or a reader of a sink can notice. Null if the
+   * search or that run stopped first.
+   */
   readonly noticed: readonly string[] | null;
 }
 
 interface Curves {
   readonly each: number;
   /**
-   * For each moment, how many of the runs that branch off there fail, with later commands dropped and with them kept. `kept` is null if
-   * those were not run.
+   * For each moment, how many of the runs that branch off the failing run there fail too: with its later commands dropped, and with them
+   * kept. `kept` is null if those were not run.
    */
   readonly moments: readonly {
     readonly atMs: number;
@@ -56,7 +59,10 @@ export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'fr
   readonly scenario: string | null;
   readonly stopped: boolean;
   readonly found: FailureSummary | null;
-  /** The follow-up hunt for a violation that a client can notice. Null unless a rule is off and nobody would have noticed `found`. */
+  /**
+   * The follow-up search for a violation that a client can notice. Null unless a protocol rule is off and no client would have noticed the
+   * first failure found.
+   */
   readonly harm: { readonly runs: number; readonly found: FailureSummary | null } | null;
   readonly futures: Curves | null;
   readonly unrelated: readonly FailureSummary[];
@@ -211,8 +217,8 @@ function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: bo
 }
 
 /**
- * Returns the line that says whether a client could notice the failure. Only a violated check gets one: a goal that is met, or a run that
- * hangs, is no invariant.
+ * Returns the line that says whether a client could notice the failure. Only a violated check gets that line, not a search goal that was
+ * met or a run that hangs.
  */
 function noticedLines({ check, noticed }: FailureSummary): readonly string[] {
   if (noticed === null || !CHECKS.some(({ id }) => id === check)) return [];

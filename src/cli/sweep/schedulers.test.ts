@@ -13,7 +13,7 @@ import { cli } from '../testing.ts';
 /* Tests of sweeps as real processes: with signals, and under real schedulers. */
 
 const RAFTIDE = fileURLToPath(new URL('../../../scripts/raftide.mjs', import.meta.url));
-/** A scenario in which about half of the seeds fail within the 650 ms. */
+/** The arguments for a scenario in which about half of the seeds fail within 650 simulated ms. */
 const STORY = [
   'h9-cas-order',
   '--off',
@@ -138,7 +138,7 @@ test.skipIf(
     const pods = itemsOf('pods.json') as Pod[];
     expect(pods).toHaveLength(3);
 
-    // What a kubelet would do: fill in the index, run the container, and keep both of its streams in one log.
+    // Act as a kubelet would: fill in the pod's index, run its container, and keep stdout and stderr in one log.
     let logs = '';
     for (const { metadata, spec } of pods) {
       const container = must(spec.containers[0], 'a container');

@@ -199,7 +199,7 @@ describe('--nemesis', () => {
   });
 
   test('does not judge a run that is only too short, as the sweep does not', async () => {
-    // This scenario's workload starts later than any end of the run.
+    // This scenario's workload starts only after its run has ended.
     const late = {
       v: 1,
       id: 'late',

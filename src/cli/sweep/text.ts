@@ -49,17 +49,20 @@ const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
   check: 'a check could not finish',
 };
 
-/** Says how many seeds were not judged and why, using the first reason of each seed. */
+/** Says on how many seeds the checks reached no verdict and why, using the first reason of each seed. */
 function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
   const firsts = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
-  // Reports of earlier versions give no reason.
+  // Sweep reports of earlier versions do not say why a seed was not judged.
   const reasons = new Set(
     firsts.map(({ why, words }) => (why === 'recovery' ? words.split(':')[0] : (WHY[why] ?? WHY.check))),
   );
   return `${seeds - judged} not judged (${[...reasons].join('; ')})`;
 }
 
-/** Returns a sweep's exit code: 1 for a failure, or if nothing was judged. With `--strict`, also 1 if a seed is degraded or not judged. */
+/**
+ * Returns a sweep's exit code: 1 if a seed failed, or if the sweep proves nothing. With `--strict`, also 1 if a seed's run is degraded or
+ * has no verdict.
+ */
 export function exitCodeOf(report: SweepReport, isStrict: boolean): number {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
   return report.ok && !provesNothing(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
@@ -81,7 +84,10 @@ function warningLines({ damage, notJudged }: SweepFindings): string {
   return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
 }
 
-/** Lists the commands that were impossible on some seeds. Such a seed may be clean only because it never reached what the story is about. */
+/**
+ * Lists the scenario's commands that were refused on some seeds. Such a seed may pass only because it never reached the situation that the
+ * scenario is meant to test.
+ */
 function refusedLines({ refused }: SweepFindings): string {
   return [...new Set(refused.map(({ command }) => command))]
     .map((step) => {
