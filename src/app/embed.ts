@@ -9,8 +9,8 @@ import type { UiStore } from '../ui/state/store.ts';
 import type { RaftideApi } from '../model/page-api.ts';
 
 /**
- * Raftide inside another page: `?embed=v1&view=map#/first-light`. The two pages talk by `postMessage`, with the call names of {@link
- * RaftideApi}:
+ * Raftide inside another page: `?embed=v1&view=map#/first-light`. The two pages talk by `postMessage`, with the call names of
+ * {@link RaftideApi}:
  *
  *     parent                                             embedded page
  *       │ 'PING'                                              │
