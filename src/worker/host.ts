@@ -54,7 +54,7 @@ const SLICE_ITEMS = 64;
 /** A seek saves fewer keyframes while its target is further away than this, because people mostly look around where they land. */
 const NEAR_US = 5_000_000;
 
-/** Loads `readings.ts` on first use, since a story plays without inspections, reports or English text. */
+/** Loads `engine/readings.ts` on first use, since a story plays without inspections, reports or English text. */
 const readings = () => import('../engine/readings.ts');
 const flows = () => import('../engine/flow/index.ts');
 

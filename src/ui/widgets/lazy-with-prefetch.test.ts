@@ -36,7 +36,7 @@ function putOff(...names: readonly string[]): readonly string[] {
   return fetched;
 }
 
-describe('fetchWhenIdle', () => {
+describe('prefetchWhenIdle', () => {
   it('fetches one part each idle time until none is left, a broken one too', async () => {
     const idle = new Idle();
     const fetched = putOff('broken', 'menu');
